@@ -16,7 +16,7 @@ const DOMAIN_LAYERS =
   'argo contract pipeline run actions rules gate workload'.split(' ');
 // The features. Each may import the index.ts of those before it.
 const FEATURE_ORDER =
-  'cost pullRequests batches notifications schedules requests budgets policies provisioning network cleanup setup attestation logs mcp emergencyStop externalRuns insights retry'.split(
+  'cost pullRequests batches notifications schedules requests budgets policies provisioning network cleanup setup attestation logs mcp emergencyStop externalRuns insights retry cronWorkflows'.split(
     ' ',
   );
 // A feature that isn't listed could import any other.

@@ -59,7 +59,7 @@ const since = Date.now();
 
 /** Starts the whole product. `print` shows where it runs. */
 async function startEmbedded(context) {
-  const product = await startProduct(context);
+  const product = await startProduct({ ...context, runsSampleCron: true });
   const print = () => {
     printReady(context.settings, product, since);
     if (!product.cluster.endpoints.chrome) console.log(bold(NO_BROWSER));

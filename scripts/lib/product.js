@@ -115,7 +115,7 @@ function readyLine(logFile) {
 
 function startCluster(
   supervisor,
-  { tools, settings, model, timeoutMs, signal },
+  { tools, settings, model, runsSampleCron, timeoutMs, signal },
 ) {
   const { node, env } = tools;
   const program = inRoot('packages/dev-cluster/src/main.ts');
@@ -127,6 +127,7 @@ function startCluster(
         ...WITH_TYPESCRIPT,
         program,
         ...(model ? [`--model=${model.name}`] : []),
+        ...(runsSampleCron ? [] : ['--suspend-sample-cron']),
       ],
       // Without this variable, fetch ignores HTTPS_PROXY on its way to the model.
       {
@@ -353,19 +354,22 @@ async function isSampleNamespaceTaken(server) {
 /**
  * Call {@link claimPlace} first.
  *
- * @param {{ tools: object, settings: object, model?: object, example?: boolean, configs?: string[], timeoutMs?: number, onDeath: (failure: Error) => void, signal: AbortSignal }} options
+ * @param {{ tools: object, settings: object, model?: object, example?: boolean, runsSampleCron?: boolean, configs?: string[], timeoutMs?: number, onDeath: (failure: Error) => void, signal: AbortSignal }} options
  */
 const startProduct = ({
   tools,
   settings,
   model,
   example = true,
+  // Tests and screenshots must not depend on the time of day.
+  runsSampleCron = false,
   configs = [],
   timeoutMs = START_TIMEOUT_MS,
   ...options
 }) =>
   startParts({ settings, ...options }, async (supervisor, signal) => {
     const clusterStarted = startCluster(supervisor, {
+      runsSampleCron,
       tools,
       settings,
       model,

@@ -6,7 +6,7 @@ export const CRON_WORKFLOW = 'nightly-backup';
 /** The name of its Workflow. */
 export const CRON_RUN = `${CRON_WORKFLOW}-1798761600`;
 
-/** Leaves a failed run without a gate. The embedded cluster has no CronWorkflows, so this creates what Argo would. */
+/** Leaves a failed run without a gate. It creates what Argo would, so that it needn't wait for a scheduled time. */
 export async function failCronRun(
   { adam }: People,
   cluster: EmbeddedApi,

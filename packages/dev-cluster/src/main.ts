@@ -18,7 +18,12 @@ async function main() {
   say(BANNER);
   const settings = readSettings();
   const { dataDir, base } = settings;
-  const { values } = parseArgs({ options: { model: { type: 'string' } } });
+  const { values } = parseArgs({
+    options: {
+      model: { type: 'string' },
+      'suspend-sample-cron': { type: 'boolean' },
+    },
+  });
   const model = values.model
     ? readOwnModel(values.model, process.env)
     : undefined;
@@ -53,6 +58,7 @@ async function main() {
     dataDir,
     ports: portsFrom(base),
     model,
+    runsSampleCron: !values['suspend-sample-cron'],
     onProgress: message => say(`  … ${message}`),
     onFatal: reason => stop(reason, 1),
   });

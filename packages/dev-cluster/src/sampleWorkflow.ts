@@ -11,12 +11,14 @@ const SAMPLES = [
   'examples/connected/plan-and-apply.yaml',
   'examples/connected/release.yaml',
   'examples/connected/sales-report.yaml',
+  'examples/connected/hourly-sales-report.yaml',
 ];
 
-/** Creates a team's ordinary Argo namespace with its templates. app-config.embedded.yaml connects it. */
+/** Creates a team's ordinary Argo namespace with its templates and a CronWorkflow. app-config.embedded.yaml connects it. */
 export async function applySampleWorkflow(
   server: string,
   ports: Ports,
+  { runsCron }: { runsCron: boolean },
 ): Promise<void> {
   if (await isSampleNamespaceTaken(server)) return;
   const namespace = EMBEDDED.connectedNamespace;
@@ -42,10 +44,12 @@ export async function applySampleWorkflow(
     },
   ];
   for (const file of SAMPLES) {
-    const template: KubeObject = parse(await readFile(inRoot(file), 'utf8'));
+    const sample: KubeObject = parse(await readFile(inRoot(file), 'utf8'));
+    const isSuspended = sample.kind === 'CronWorkflow' && !runsCron;
     objects.push({
-      ...template,
-      metadata: { ...template.metadata, namespace },
+      ...sample,
+      metadata: { ...sample.metadata, namespace },
+      ...(isSuspended && { spec: { ...Object(sample.spec), suspend: true } }),
     });
   }
   for (const object of objects)

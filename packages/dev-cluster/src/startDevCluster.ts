@@ -28,6 +28,8 @@ export interface DevClusterOptions {
   services?: readonly ServiceName[];
   /** Creates the example environment. The default is true. */
   environment?: boolean;
+  /** By default, the sample CronWorkflow is suspended, so that no test depends on the time of day. */
+  runsSampleCron?: boolean;
   /** Answers in place of the stand-in. It is kept in memory only, so the next start does not inherit its key. */
   model?: OwnModel;
   /** Called if a part has ended and cannot be restarted. */
@@ -198,7 +200,9 @@ async function startParts(
       },
       secrets,
     });
-    await applySampleWorkflow(api.url, ports);
+    await applySampleWorkflow(api.url, ports, {
+      runsCron: options.runsSampleCron ?? false,
+    });
     if (await createSampleRepositories(dataDir)) {
       const values = {
         ...exampleEnvironment(ports),

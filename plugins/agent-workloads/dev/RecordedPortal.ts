@@ -3,6 +3,7 @@ import {
   ApiError,
   type ArtifactView,
   type ClusterView,
+  type CronWorkflowView,
   type DecisionRequest,
   type EnvironmentView,
   type Gap,
@@ -52,6 +53,7 @@ export type Changes = {
   environments?: EnvironmentView[];
   pipelines?: PipelineView[];
   schedules?: ScheduleView[];
+  cronWorkflows?: CronWorkflowView[];
   /** What the lists of environments and pipelines may miss. */
   gaps?: Gap[];
   artifacts?: ArtifactView[];
@@ -211,6 +213,13 @@ class Answers {
           ?.split(',')
           .map(ref => this.#preview(ref)),
       };
+    const { cronWorkflows = [] } = this.#changes;
+    if (path === '/cron-workflows')
+      return {
+        ...pageOf(cronWorkflows, query),
+        problemCount: cronWorkflows.filter(each => each.problem).length,
+      };
+    if (subject === 'cron-workflows') return named(cronWorkflows, path);
     if (path === '/schedules') return pageOf(this.#schedules, query);
     if (subject === 'schedules') return named(this.#schedules, path);
     if (part === 'attempts') return this.#ofAttempt(path, query);

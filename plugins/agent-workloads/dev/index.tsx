@@ -10,6 +10,7 @@ import plugin from '../src/alpha';
 import { agentWorkloadsApiRef } from '../src/api';
 import { allWorkloads } from './examples';
 import { listJobRuns } from './jobRuns';
+import { allCronWorkflows } from './cronWorkflows';
 import { RecordedPortal } from './RecordedPortal';
 import { signedIn } from './signedIn';
 import { anOutsideRun } from './outsideRun';
@@ -30,6 +31,7 @@ const recordedPortal = createFrontendModule({
                 ...listJobRuns(Date.now()),
               ],
               outsideRun: anOutsideRun(),
+              cronWorkflows: allCronWorkflows(),
             }),
         }),
     }),

@@ -87,6 +87,9 @@ const PAGES = {
   '/schedules/:cluster/:namespace/:name': lazyPage(() =>
     import('./schedules/SchedulePage').then(m => m.SchedulePage),
   ),
+  '/cron-workflows/:cluster/:namespace/:name': lazyPage(() =>
+    import('./schedules/CronWorkflowPage').then(m => m.CronWorkflowPage),
+  ),
   [APPROVAL_PATH]: workloadPage,
   '/:cluster/:namespace/:name/*': workloadPage,
   '*': <UnknownPage />,

@@ -10,6 +10,7 @@ import { advance } from './core/advance';
 import type { Advance, Facts } from './core/Operation';
 import { expiryOf, finish, isFinished } from './core/lifecycle';
 import { packNodes, unpackNodes } from './compression';
+import { startCronController } from './cron/startCronController';
 import type { Workflow } from './model';
 import { observe, podsOf } from './observe';
 import { logFile } from './pods/podFolder';
@@ -57,6 +58,7 @@ export async function startArgoEngine(
     },
     { replay: true },
   );
+  const stopCron = startCronController(store, logger);
   return {
     logFile({ uid, container }) {
       const path = logFile(options.podsDir, uid);
@@ -66,6 +68,7 @@ export async function startArgoEngine(
       return { path, running: runner.isRunning(uid) };
     },
     async stop() {
+      await stopCron();
       unwatch();
       unwatchPods();
       await queue.close();

@@ -16,6 +16,7 @@ describe('the shape of a built-in kind', () => {
       'Workflow',
       'WorkflowTemplate',
       'ClusterWorkflowTemplate',
+      'CronWorkflow',
       'WorkflowTaskResult',
     ]);
   });

@@ -27,6 +27,7 @@ import { closeServer, listen } from '../../src/services/listen';
 import { startDevCluster, type DevCluster } from '../../src/startDevCluster';
 import { freeBase, freePort } from '../ports';
 import { until } from './until';
+import { KINDS } from '../../src/store';
 import { applyObject } from '../../src/applyObject';
 
 // whole environments start and stop here, beside other tests
@@ -149,6 +150,9 @@ describe('startDevCluster', () => {
       await restartWith({ 'agent-workloads.io/environment': 'true' }),
     ).toMatchObject({ status: 404 });
     expect(await restartWith({})).toMatchObject({ status: 200 });
+    expect(cluster.store.list(KINDS.CronWorkflow).items).toMatchObject([
+      { metadata: { namespace: name }, spec: { suspend: true } },
+    ]);
   });
 
   it('makes an environment with local endpoints and its Secrets', async () => {

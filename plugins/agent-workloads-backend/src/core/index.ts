@@ -119,6 +119,8 @@ export type { PipelineTitleLookup } from './api/workloads/collectFilterValues';
 export { assertLauncher } from './api/workloads/assertLauncher';
 export { createWorkload } from './api/workloads/createWorkload';
 export { hasClaim } from './api/workloads/hasClaim';
+export { LAST_RUNS, mergeLastRuns } from './api/workloads/listPipelineActivity';
+export { maskRunParameters } from './api/workloads/showParameters';
 export { paginateRows } from './api/workloads/paginateRows';
 export {
   type PreparedLaunch,

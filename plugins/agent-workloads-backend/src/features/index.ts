@@ -3,6 +3,7 @@ import { initBatches } from './batches/feature';
 import { initBudgets } from './budgets/feature';
 import { initCleanup } from './cleanup/feature';
 import { initCost } from './cost/feature';
+import { initCronWorkflows } from './cronWorkflows/feature';
 import { initEmergencyStop } from './emergencyStop/feature';
 import { initExternalRuns } from './externalRuns/feature';
 import { initInsights } from './insights/feature';
@@ -31,6 +32,7 @@ export function initFeatures(
   const batchQueue = initBatches(services, extensions);
   initCleanup(services, extensions);
   initCost(services, extensions);
+  initCronWorkflows(services, extensions);
   initEmergencyStop(services, extensions);
   initExternalRuns(services, extensions);
   initInsights(services, extensions);

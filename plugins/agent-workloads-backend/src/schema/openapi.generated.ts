@@ -4696,6 +4696,152 @@ export const spec = {
         }
       }
     },
+    "/cron-workflows": {
+      "get": {
+        "operationId": "listCronWorkflows",
+        "tags": [
+          "Schedules"
+        ],
+        "summary": "List CronWorkflows",
+        "description": "Returns the Argo CronWorkflows of connected namespaces with `showAllRuns`, if the caller may read their runs. Those that can't start runs come first, then those whose last run failed and is still in the cluster. Each group is sorted by name.",
+        "parameters": [
+          {
+            "name": "pipeline",
+            "in": "query",
+            "allowReserved": true,
+            "description": "Returns only results for the pipeline with this name.",
+            "schema": {
+              "type": "string",
+              "maxLength": 253
+            }
+          },
+          {
+            "name": "cluster",
+            "in": "query",
+            "allowReserved": true,
+            "description": "Returns only results from the cluster with this name.",
+            "schema": {
+              "type": "string",
+              "maxLength": 63
+            }
+          },
+          {
+            "name": "namespace",
+            "in": "query",
+            "allowReserved": true,
+            "description": "Returns only results from this Kubernetes namespace.",
+            "schema": {
+              "type": "string",
+              "maxLength": 63
+            }
+          },
+          {
+            "name": "q",
+            "in": "query",
+            "allowReserved": true,
+            "description": "Returns only results whose name, namespace or pipeline contains this text.",
+            "schema": {
+              "type": "string",
+              "maxLength": 200
+            }
+          },
+          {
+            "name": "cursor",
+            "in": "query",
+            "allowReserved": true,
+            "description": "The `nextCursor` of the previous page. Omit it to get the first page.",
+            "schema": {
+              "type": "string",
+              "maxLength": 1024
+            }
+          },
+          {
+            "name": "limit",
+            "in": "query",
+            "allowReserved": true,
+            "description": "The maximum number of items on a page.",
+            "schema": {
+              "type": "integer",
+              "minimum": 1,
+              "maximum": 100,
+              "default": 25
+            }
+          }
+        ],
+        "responses": {
+          "200": {
+            "description": "One page of the CronWorkflows that the caller may read.",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/CronWorkflowPage"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
+    "/cron-workflows/{cluster}/{namespace}/{name}": {
+      "parameters": [
+        {
+          "name": "cluster",
+          "in": "path",
+          "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "namespace",
+          "in": "path",
+          "required": true,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "name",
+          "in": "path",
+          "required": true,
+          "description": "The Kubernetes resource name of the CronWorkflow.",
+          "schema": {
+            "type": "string",
+            "maxLength": 253
+          }
+        }
+      ],
+      "get": {
+        "operationId": "getCronWorkflow",
+        "tags": [
+          "Schedules"
+        ],
+        "summary": "Get a CronWorkflow",
+        "description": "Returns an Argo CronWorkflow with the values that its runs get. Returns 503 if the backend can't read the namespace's CronWorkflows. To list its runs, pass its name as `cronWorkflow` to `listWorkloads`.",
+        "responses": {
+          "200": {
+            "description": "The CronWorkflow, with its next times and last results.",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/CronWorkflow"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
     "/schedules": {
       "get": {
         "operationId": "listSchedules",
@@ -13322,6 +13468,212 @@ export const spec = {
           "problem": {
             "type": "string",
             "description": "Why the reported usage may be lower than the real usage."
+          }
+        }
+      },
+      "CronWorkflowPage": {
+        "type": "object",
+        "description": "One page of the list of CronWorkflows.",
+        "required": [
+          "items",
+          "total",
+          "problemCount"
+        ],
+        "properties": {
+          "items": {
+            "type": "array",
+            "description": "The CronWorkflows on this page.",
+            "items": {
+              "$ref": "#/components/schemas/CronWorkflow"
+            }
+          },
+          "incomplete": {
+            "type": "array",
+            "description": "The clusters and namespaces whose CronWorkflows the backend can't read, for example because its role is from an older release.",
+            "items": {
+              "$ref": "#/components/schemas/Gap"
+            }
+          },
+          "nextCursor": {
+            "type": "string",
+            "description": "Pass this value as `cursor` to get the next page. Absent on the last page."
+          },
+          "total": {
+            "type": "integer",
+            "description": "The number of CronWorkflows that match the query, across all pages."
+          },
+          "problemCount": {
+            "type": "integer",
+            "description": "How many of the matching CronWorkflows are `Active` and have a `problem`, across all pages."
+          }
+        }
+      },
+      "CronWorkflow": {
+        "type": "object",
+        "description": "An Argo CronWorkflow in a connected namespace with `showAllRuns`. Backstage only reads it.",
+        "required": [
+          "cluster",
+          "namespace",
+          "name",
+          "uid",
+          "createdAt",
+          "owner",
+          "pipeline",
+          "schedules",
+          "concurrencyPolicy",
+          "state",
+          "running",
+          "lastRuns"
+        ],
+        "properties": {
+          "cluster": {
+            "type": "string",
+            "description": "The cluster that the CronWorkflow is in, by its name in app-config."
+          },
+          "namespace": {
+            "type": "string",
+            "description": "The Kubernetes namespace that the CronWorkflow is in."
+          },
+          "name": {
+            "type": "string",
+            "description": "The Kubernetes resource name of the CronWorkflow."
+          },
+          "uid": {
+            "type": "string",
+            "description": "The Kubernetes UID of the CronWorkflow."
+          },
+          "createdAt": {
+            "type": "string",
+            "format": "date-time",
+            "description": "When the CronWorkflow was created."
+          },
+          "owner": {
+            "type": "string",
+            "description": "The entity ref of the connected namespace's owner, who also owns the runs."
+          },
+          "pipeline": {
+            "type": "object",
+            "description": "The pipeline under which its runs are listed.",
+            "required": [
+              "name",
+              "kind"
+            ],
+            "properties": {
+              "name": {
+                "type": "string",
+                "description": "The name of the template that it refers to. If it has its own steps, the CronWorkflow's name."
+              },
+              "kind": {
+                "type": "string",
+                "enum": [
+                  "WorkflowTemplate",
+                  "ClusterWorkflowTemplate"
+                ],
+                "description": "Whether the pipeline is a namespaced or a cluster-wide Argo template."
+              },
+              "title": {
+                "type": "string",
+                "description": "The pipeline's display name, if it has one."
+              }
+            }
+          },
+          "schedules": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "The cron expressions at whose times Argo starts a run."
+          },
+          "timeZone": {
+            "type": "string",
+            "description": "The time zone of `schedules`. If it is absent, Argo uses that of its controller, and `nextRuns` assumes UTC."
+          },
+          "concurrencyPolicy": {
+            "type": "string",
+            "enum": [
+              "Allow",
+              "Forbid",
+              "Replace"
+            ],
+            "description": "What Argo does if the previous run is still active: run both, skip the new run, or stop the previous one."
+          },
+          "isConditional": {
+            "type": "boolean",
+            "description": "True if it has a `when` expression, so Argo may skip any of `nextRuns`."
+          },
+          "state": {
+            "type": "string",
+            "enum": [
+              "Active",
+              "Suspended",
+              "Stopped"
+            ],
+            "description": "`Stopped` means that its `stopStrategy` has applied. Only an `Active` one starts runs."
+          },
+          "nextRuns": {
+            "type": "array",
+            "items": {
+              "type": "string",
+              "format": "date-time"
+            },
+            "description": "The next scheduled time, or up to five for a single CronWorkflow. Empty unless it is `Active`. Absent if the backend can't tell, as with `@every` or an invalid expression."
+          },
+          "running": {
+            "type": "integer",
+            "description": "The number of its runs that Argo reports as active."
+          },
+          "lastRuns": {
+            "type": "array",
+            "description": "Up to five finished runs, most recently started first.",
+            "items": {
+              "type": "object",
+              "required": [
+                "name",
+                "uid",
+                "state",
+                "createdAt"
+              ],
+              "properties": {
+                "name": {
+                  "type": "string",
+                  "description": "The name of the run's workload."
+                },
+                "uid": {
+                  "type": "string",
+                  "description": "The Kubernetes UID of the run's workload."
+                },
+                "state": {
+                  "$ref": "#/components/schemas/WorkloadState"
+                },
+                "standing": {
+                  "$ref": "#/components/schemas/Standing"
+                },
+                "createdAt": {
+                  "type": "string",
+                  "format": "date-time",
+                  "description": "When the run was created."
+                }
+              }
+            }
+          },
+          "isExcluded": {
+            "type": "boolean",
+            "description": "True if the connected namespace's `excludedRuns` matches it, so only its runs that reach a gate are recorded."
+          },
+          "problem": {
+            "type": "string",
+            "description": "Why it can't start runs. Argo's own error can quote values, so it is masked, and replaced by a general sentence for callers without `agentworkload.artifact.read`."
+          },
+          "parameters": {
+            "type": "array",
+            "items": {
+              "$ref": "#/components/schemas/Parameter"
+            },
+            "description": "The values that its runs get, with the template's defaults, and with secrets masked. Requires `agentworkload.artifact.read`. Omitted in lists."
+          },
+          "parametersProblem": {
+            "type": "string",
+            "description": "Why `parameters` is absent or incomplete, as text for display. Omitted in lists."
           }
         }
       },

@@ -339,6 +339,14 @@ export type RequestResult = Schemas['RequestResult'];
 export type RunEvent = Schemas['RunEvent'];
 /** The reason why a step can't start, and how to fix it. @public */
 export type BlockedStep = Schemas['Blocked'];
+/** An Argo CronWorkflow in a connected namespace. @public */
+export type CronWorkflowView = Schemas['CronWorkflow'];
+/** One page of the list of CronWorkflows. @public */
+export type CronWorkflowPage = Schemas['CronWorkflowPage'];
+/** Filters and page of the list of CronWorkflows. @public */
+export type ListCronWorkflowsQuery = NonNullable<
+  operations['listCronWorkflows']['parameters']['query']
+>;
 /** A schedule that launches workloads. @public */
 export type ScheduleView = Schemas['Schedule'];
 /** One page of the list of schedules. @public */

@@ -1444,6 +1444,53 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/cron-workflows": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List CronWorkflows
+         * @description Returns the Argo CronWorkflows of connected namespaces with `showAllRuns`, if the caller may read their runs. Those that can't start runs come first, then those whose last run failed and is still in the cluster. Each group is sorted by name.
+         */
+        get: operations["listCronWorkflows"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/cron-workflows/{cluster}/{namespace}/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description The Kubernetes resource name of the CronWorkflow. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        /**
+         * Get a CronWorkflow
+         * @description Returns an Argo CronWorkflow with the values that its runs get. Returns 503 if the backend can't read the namespace's CronWorkflows. To list its runs, pass its name as `cronWorkflow` to `listWorkloads`.
+         */
+        get: operations["getCronWorkflow"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/schedules": {
         parameters: {
             query?: never;
@@ -4725,6 +4772,91 @@ export interface components {
             /** @description Why the reported usage may be lower than the real usage. */
             problem?: string;
         };
+        /** @description One page of the list of CronWorkflows. */
+        CronWorkflowPage: {
+            /** @description The CronWorkflows on this page. */
+            items: components["schemas"]["CronWorkflow"][];
+            /** @description The clusters and namespaces whose CronWorkflows the backend can't read, for example because its role is from an older release. */
+            incomplete?: components["schemas"]["Gap"][];
+            /** @description Pass this value as `cursor` to get the next page. Absent on the last page. */
+            nextCursor?: string;
+            /** @description The number of CronWorkflows that match the query, across all pages. */
+            total: number;
+            /** @description How many of the matching CronWorkflows are `Active` and have a `problem`, across all pages. */
+            problemCount: number;
+        };
+        /** @description An Argo CronWorkflow in a connected namespace with `showAllRuns`. Backstage only reads it. */
+        CronWorkflow: {
+            /** @description The cluster that the CronWorkflow is in, by its name in app-config. */
+            cluster: string;
+            /** @description The Kubernetes namespace that the CronWorkflow is in. */
+            namespace: string;
+            /** @description The Kubernetes resource name of the CronWorkflow. */
+            name: string;
+            /** @description The Kubernetes UID of the CronWorkflow. */
+            uid: string;
+            /**
+             * Format: date-time
+             * @description When the CronWorkflow was created.
+             */
+            createdAt: string;
+            /** @description The entity ref of the connected namespace's owner, who also owns the runs. */
+            owner: string;
+            /** @description The pipeline under which its runs are listed. */
+            pipeline: {
+                /** @description The name of the template that it refers to. If it has its own steps, the CronWorkflow's name. */
+                name: string;
+                /**
+                 * @description Whether the pipeline is a namespaced or a cluster-wide Argo template.
+                 * @enum {string}
+                 */
+                kind: "WorkflowTemplate" | "ClusterWorkflowTemplate";
+                /** @description The pipeline's display name, if it has one. */
+                title?: string;
+            };
+            /** @description The cron expressions at whose times Argo starts a run. */
+            schedules: string[];
+            /** @description The time zone of `schedules`. If it is absent, Argo uses that of its controller, and `nextRuns` assumes UTC. */
+            timeZone?: string;
+            /**
+             * @description What Argo does if the previous run is still active: run both, skip the new run, or stop the previous one.
+             * @enum {string}
+             */
+            concurrencyPolicy: "Allow" | "Forbid" | "Replace";
+            /** @description True if it has a `when` expression, so Argo may skip any of `nextRuns`. */
+            isConditional?: boolean;
+            /**
+             * @description `Stopped` means that its `stopStrategy` has applied. Only an `Active` one starts runs.
+             * @enum {string}
+             */
+            state: "Active" | "Suspended" | "Stopped";
+            /** @description The next scheduled time, or up to five for a single CronWorkflow. Empty unless it is `Active`. Absent if the backend can't tell, as with `@every` or an invalid expression. */
+            nextRuns?: string[];
+            /** @description The number of its runs that Argo reports as active. */
+            running: number;
+            /** @description Up to five finished runs, most recently started first. */
+            lastRuns: {
+                /** @description The name of the run's workload. */
+                name: string;
+                /** @description The Kubernetes UID of the run's workload. */
+                uid: string;
+                state: components["schemas"]["WorkloadState"];
+                standing?: components["schemas"]["Standing"];
+                /**
+                 * Format: date-time
+                 * @description When the run was created.
+                 */
+                createdAt: string;
+            }[];
+            /** @description True if the connected namespace's `excludedRuns` matches it, so only its runs that reach a gate are recorded. */
+            isExcluded?: boolean;
+            /** @description Why it can't start runs. Argo's own error can quote values, so it is masked, and replaced by a general sentence for callers without `agentworkload.artifact.read`. */
+            problem?: string;
+            /** @description The values that its runs get, with the template's defaults, and with secrets masked. Requires `agentworkload.artifact.read`. Omitted in lists. */
+            parameters?: components["schemas"]["Parameter"][];
+            /** @description Why `parameters` is absent or incomplete, as text for display. Omitted in lists. */
+            parametersProblem?: string;
+        };
         /** @description When a schedule launches workloads. The fields are those of the resource AgentWorkloadSchedule. */
         ScheduleTiming: {
             /** @description When to launch, as a five-field cron expression such as `0 6 * * 1-5`, or a macro such as `@daily`. */
@@ -7376,6 +7508,68 @@ export interface operations {
                      *     }
                      */
                     "application/json": components["schemas"]["Approval"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    listCronWorkflows: {
+        parameters: {
+            query?: {
+                /** @description Returns only results for the pipeline with this name. */
+                pipeline?: string;
+                /** @description Returns only results from the cluster with this name. */
+                cluster?: string;
+                /** @description Returns only results from this Kubernetes namespace. */
+                namespace?: string;
+                /** @description Returns only results whose name, namespace or pipeline contains this text. */
+                q?: string;
+                /** @description The `nextCursor` of the previous page. Omit it to get the first page. */
+                cursor?: string;
+                /** @description The maximum number of items on a page. */
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page of the CronWorkflows that the caller may read. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CronWorkflowPage"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    getCronWorkflow: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description The Kubernetes resource name of the CronWorkflow. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The CronWorkflow, with its next times and last results. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CronWorkflow"];
                 };
             };
             default: components["responses"]["Error"];

@@ -62,6 +62,9 @@ import type {
   RunAgainRequest,
   RunEvent,
   ScheduleChange,
+  CronWorkflowPage,
+  CronWorkflowView,
+  ListCronWorkflowsQuery,
   SchedulePage,
   ScheduleRequest,
   ScheduleView,
@@ -862,6 +865,23 @@ export class AgentWorkloadsClient {
     options?: RequestOptions,
   ): Promise<ScheduleView> {
     const route = '/schedules/{cluster}/{namespace}/{name}';
+    return this.#json('get', route, { path }, options);
+  }
+
+  /** Returns one page of the Argo CronWorkflows in connected namespaces. */
+  listCronWorkflows(
+    query: ListCronWorkflowsQuery,
+    options?: RequestOptions,
+  ): Promise<CronWorkflowPage> {
+    return this.#json('get', '/cron-workflows', { query }, options);
+  }
+
+  /** Returns one Argo CronWorkflow, with its values. */
+  getCronWorkflow(
+    path: ScheduleRef,
+    options?: RequestOptions,
+  ): Promise<CronWorkflowView> {
+    const route = '/cron-workflows/{cluster}/{namespace}/{name}';
     return this.#json('get', route, { path }, options);
   }
 

@@ -1,6 +1,7 @@
 import type {
   AgentWorkloadsApi,
   ListPipelinesQuery,
+  ListSchedulesQuery,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useLiveQuery } from '../shared/hooks/useServerQuery';
 
@@ -25,6 +26,20 @@ export const mayHaveItems = (list: {
 }): boolean =>
   Boolean(list.items.length || list.incomplete?.length || list.nextCursor);
 
+/** CronWorkflows count too. */
+export async function mayHaveSchedules(
+  api: AgentWorkloadsApi,
+  scope: Pick<ListSchedulesQuery, 'cluster' | 'namespace' | 'pipeline'>,
+  options: { signal: AbortSignal },
+): Promise<boolean> {
+  const query = { ...scope, limit: 1 };
+  const lists = await Promise.all([
+    api.listSchedules(query, options),
+    api.listCronWorkflows(query, options),
+  ]);
+  return lists.some(mayHaveItems);
+}
+
 /** The tabs on which the user can see or create something, and the open one. */
 export function useMainTabs(open: MainTab): MainTab[] {
   const { data, error } = useLiveQuery(['main tabs'], listUsableTabs, {
@@ -46,8 +61,7 @@ async function listUsableTabs(
     listFirst({ mayLaunch: true, hasTarget: true }),
   ]);
   const [schedules, batches, hasInventory] = await Promise.all([
-    launchable.items.length > 0 ||
-      api.listSchedules({ limit: 1 }, options).then(mayHaveItems),
+    launchable.items.length > 0 || mayHaveSchedules(api, {}, options),
     targeted.items.length > 0 ||
       api.listBatches({ all: true, limit: 1 }, options).then(mayHaveItems),
     mayHaveItems(launchable) ||

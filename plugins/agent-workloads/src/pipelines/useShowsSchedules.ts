@@ -1,5 +1,5 @@
 import type { PipelineRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { mayHaveItems } from '../list/useMainTabs';
+import { mayHaveSchedules } from '../list/useMainTabs';
 import { canLaunch } from '../shared/canLaunch';
 import { usePipeline } from '../shared/hooks/usePipelines';
 import { useServerQuery } from '../shared/hooks/useServerQuery';
@@ -12,12 +12,7 @@ export function useShowsSchedules(ref: PipelineRef): boolean {
   const schedules = useServerQuery(
     ['has schedules', ref],
     (api, options) =>
-      api
-        .listSchedules(
-          { cluster, namespace, pipeline: name, limit: 1 },
-          options,
-        )
-        .then(mayHaveItems),
+      mayHaveSchedules(api, { cluster, namespace, pipeline: name }, options),
     { enabled: pipeline.data !== undefined && !mayAdd },
   );
   return mayAdd || Boolean(schedules.data ?? schedules.error ?? pipeline.error);

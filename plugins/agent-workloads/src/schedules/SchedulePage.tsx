@@ -58,6 +58,9 @@ function ScheduleContent({ schedule }: Props) {
   const t = useText();
   const links = useLinks();
   const { problem, requester, objective } = schedule;
+  const { cluster, namespace, name, createdAt } = schedule;
+  // Runs from before belong to another schedule of the same name.
+  const scope = { cluster, namespace, schedule: name, createdSince: createdAt };
   return (
     <>
       <PageHeader
@@ -88,7 +91,7 @@ function ScheduleContent({ schedule }: Props) {
       <Grid container spacing={2}>
         <Grid item xs={12} md={6}>
           <NextRuns schedule={schedule} />
-          <ScheduleRuns schedule={schedule} />
+          <ScheduleRuns scope={scope} emptyText={t('schedule.one.runsNone')} />
         </Grid>
         <Grid item xs={12} md={6}>
           <Settings schedule={schedule} />

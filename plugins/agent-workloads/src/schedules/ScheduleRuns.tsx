@@ -1,5 +1,5 @@
-import { useState } from 'react';
-import type { ScheduleView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { type ReactNode, useState } from 'react';
+import type { ListWorkloadsQuery } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { RunList } from '../list/RunList';
 import { Await } from '../shared/components/Await';
 import { Pager } from '../shared/components/Pager';
@@ -8,16 +8,21 @@ import { useCursorPagination } from '../shared/hooks/useCursorPagination';
 import { useText } from '../shared/hooks/useText';
 import { usePagedRuns } from './useSchedules';
 
-/** The runs of a schedule, page by page. */
-export const ScheduleRuns = ({ schedule }: { schedule: ScheduleView }) => {
+/** The runs of a schedule or a CronWorkflow, page by page. */
+export const ScheduleRuns = ({
+  scope,
+  emptyText,
+  aside,
+}: {
+  scope: ListWorkloadsQuery;
+  emptyText: string;
+  aside?: ReactNode;
+}) => {
   const t = useText();
   const [page, setPage] = useState<{ cursor?: string }>({});
   const pagination = useCursorPagination(page, setPage);
-  const { cluster, namespace, name, createdAt } = schedule;
-  // Runs from before belong to another schedule of the same name.
-  const scope = { cluster, namespace, schedule: name, createdSince: createdAt };
   return (
-    <Section title={t('schedule.one.runs')}>
+    <Section title={t('schedule.one.runs')} aside={aside}>
       <Await
         query={usePagedRuns(scope, page.cursor)}
         errorTitle={t('schedule.one.runsFailed')}
@@ -34,7 +39,7 @@ export const ScheduleRuns = ({ schedule }: { schedule: ScheduleView }) => {
               />
             </>
           ) : (
-            t('schedule.one.runsNone')
+            emptyText
           )
         }
       </Await>

@@ -1,4 +1,4 @@
-import type { ScheduleView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ScheduleTiming } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { StatusLabel } from '../shared/components/StatusLabel';
 import { useText } from '../shared/hooks/useText';
 
@@ -6,7 +6,7 @@ const TONES = { active: 'ok', suspended: 'idle', problem: 'failed' } as const;
 
 /** State of a schedule. */
 export const ScheduleStateLabel = (props: {
-  schedule: Pick<ScheduleView, 'timing' | 'problem'>;
+  schedule: { timing: Pick<ScheduleTiming, 'suspend'>; problem?: string };
 }) => {
   const t = useText();
   const { timing, problem } = props.schedule;

@@ -40,6 +40,47 @@ export const scheduleMessages = {
     title: 'No schedules yet',
     text: 'A schedule launches a workload at regular times. To create one, turn on “Repeat on a schedule” when you launch a workload.',
   },
+  incomplete: { title: 'No schedules to show' },
+  cron: {
+    title: 'CronWorkflows in Argo',
+    failed: 'Couldn’t load CronWorkflows',
+    column: 'CronWorkflow',
+    total_one: '{{count}} CronWorkflow',
+    total_other: '{{count}} CronWorkflows',
+    problems_one: '{{count}} CronWorkflow can’t start runs.',
+    problems_other: '{{count}} CronWorkflows can’t start runs.',
+    unreadable: 'The CronWorkflows in {{places}} can’t be read.',
+    otherPlaces: '{{places}} and other namespaces',
+    stopped: 'Stopped',
+    running: '{{number}} running',
+    nextIf: 'may run {{when}}',
+    nextUnknown: 'next run unknown',
+    defaultZone: 'Argo’s time zone, normally UTC',
+    excluded: 'Not recorded',
+    one: {
+      failed: 'Couldn’t load this CronWorkflow',
+      kind: 'A CronWorkflow in Argo. To change it, use Argo, kubectl or Git.',
+      gone: 'Backstage can’t show this CronWorkflow',
+      goneText:
+        'It may have been deleted, you may lack permission, or its namespace isn’t connected with showAllRuns. Its recorded runs are below.',
+      problem: 'This CronWorkflow can’t start runs',
+      Suspended: 'It’s suspended. Argo starts no runs until it’s resumed.',
+      Stopped: 'Its stopStrategy has applied, so Argo starts no more runs.',
+      nextUnknown:
+        'Backstage can’t tell the next times. Argo counts @every from a moment that it doesn’t store, and an invalid expression or time zone has none.',
+      conditional:
+        'Argo evaluates its “when” expression at each of these times, and may skip the run.',
+      assumesUtc:
+        'It sets no time zone, so Argo uses that of its controller. These times assume UTC.',
+      excluded:
+        'The namespace’s excludedRuns matches it, so only runs that reach a gate are recorded.',
+      settings: 'Settings',
+      values: 'Values',
+      noValues: 'It has no parameters.',
+      runsNone: 'No recorded runs.',
+      inList: 'Show in Workloads',
+    },
+  },
   noMatch: {
     title: 'No schedule matches this search',
     text: 'Clear the search to see all schedules.',

@@ -1,5 +1,6 @@
 import { useApi } from '@backstage/core-plugin-api';
 import type {
+  ListCronWorkflowsQuery,
   ListSchedulesQuery,
   ListWorkloadsQuery,
   ScheduleRef,
@@ -23,6 +24,21 @@ export function useSchedule(ref: ScheduleRef) {
   const { cluster, namespace, name } = ref;
   return useLiveQuery(['schedule', cluster, namespace, name], (api, options) =>
     api.getSchedule(ref, options),
+  );
+}
+
+/** One page of CronWorkflows, live. */
+export function useCronWorkflows(query: ListCronWorkflowsQuery) {
+  return useLiveQuery(['cron workflows', query], (api, options) =>
+    api.listCronWorkflows(query, options),
+  );
+}
+
+/** One CronWorkflow, live. */
+export function useCronWorkflow({ cluster, namespace, name }: ScheduleRef) {
+  const ref = { cluster, namespace, name };
+  return useLiveQuery(['cron workflow', ref], (api, options) =>
+    api.getCronWorkflow(ref, options),
   );
 }
 

@@ -71,6 +71,8 @@ describe('WorkloadsPage', () => {
       workloads: [{ ...aWorkload(NOW), external }],
     });
     await userEvent.click(await screen.findByRole('link', { name: 'backup' }));
+    await userEvent.click(await screen.findByText('Show in Workloads'));
+    await screen.findByText('CronWorkflow: backup');
     await waitFor(() =>
       expect(api.queries.at(-1)).toMatchObject({
         namespace: 'agent-workloads-demo',

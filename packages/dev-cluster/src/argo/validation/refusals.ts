@@ -113,6 +113,24 @@ export function templateRefusal(
   return refusal(templates.map(omitSupportedPatch), TEMPLATE, 'templates');
 }
 
+const CRON_SPEC: Shape = {
+  ...fields(
+    'concurrencyPolicy',
+    'failedJobsHistoryLimit',
+    'schedules',
+    'successfulJobsHistoryLimit',
+    'suspend',
+    'timezone',
+    'workflowSpec',
+  ),
+  workflowMetadata: METADATA,
+};
+
+/** {@link findRefusal} for a CronWorkflow. Its `workflowSpec` is checked in each run. */
+export function findCronRefusal(spec: unknown): string | undefined {
+  return refusal(spec, CRON_SPEC, 'spec');
+}
+
 function omitSupportedPatch(template: Partial<Template>): Partial<Template> {
   return isSupportedPatch(template.podSpecPatch)
     ? { ...template, podSpecPatch: undefined }

@@ -1,3 +1,4 @@
+import { aCronWorkflow } from '../../features/cronWorkflows/__testUtils__/aCronWorkflow';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import type { CallerKind } from './callers';
 import {
@@ -97,6 +98,15 @@ const argoNamespace = ({ store }: BusyPortal): Call => {
   store.connections.set('jobs-a', connection);
   store.namespaces = [...new Set([...store.namespaces, 'jobs-a'])];
   return { body: { namespace: 'jobs-a', title: 'A', owner: 'platform' } };
+};
+const cronWorkflow = ({ store }: BusyPortal): Call => {
+  const path = { namespace: 'jobs-b', name: 'backup' };
+  store.connections.set(
+    path.namespace,
+    aConnectedNamespace({ namespace: path.namespace, showAllRuns: true }),
+  );
+  store.cronWorkflows.receive(aCronWorkflow(path), false);
+  return { path };
 };
 const schedule = { path: { name: 'nightly' } };
 const run =
@@ -292,6 +302,11 @@ export const ACCESS_RULES: Record<string, AccessRule> = {
   ),
   getWorkloadApproval: anyone(['read', 'artifact.read'], run('approved')),
 
+  listCronWorkflows: list(['read'], cronWorkflow),
+  getCronWorkflow: {
+    ...anyone(['read'], cronWorkflow),
+    reveals: ['artifact.read'],
+  },
   listSchedules: list(['read']),
   getSchedule: anyone(['read'], schedule),
   createSchedule: users(['schedule', 'create'], {

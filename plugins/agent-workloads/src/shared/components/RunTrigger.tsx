@@ -6,14 +6,17 @@ import { useText } from '../hooks/useText';
 export const hasTrigger = ({ external }: WorkloadSummary): boolean =>
   Boolean(external?.cronWorkflow ?? external?.sensor);
 
-/** The CronWorkflow or the Sensor that started an outside run. A CronWorkflow links to its runs. */
+/** The CronWorkflow or the Sensor that started an outside run. A CronWorkflow links to its page, which has its runs even after it was deleted. */
 export const RunTrigger = ({ run }: { run: WorkloadSummary }) => {
   const t = useText();
   const links = useLinks();
   const { cronWorkflow, sensor = '' } = run.external ?? {};
   if (!cronWorkflow) return <>{t('workload.meta.sensor', { name: sensor })}</>;
   const name = (
-    <Link to={links.cronWorkflowRuns(run, cronWorkflow)} underline="always">
+    <Link
+      to={links.cronWorkflow({ ...run, name: cronWorkflow })}
+      underline="always"
+    >
       {cronWorkflow}
     </Link>
   );

@@ -54,6 +54,7 @@ export type Links = {
   /** The runs that an emergency stop ended. Default: the newest stop. */
   emergencyStops(stop?: string): string;
   schedule(ref: ScheduleRef): string;
+  cronWorkflow(ref: ScheduleRef): string;
 };
 
 export function useLinks(): Links {
@@ -154,6 +155,7 @@ export function createLinks(root: string, isInApprovals = false): Links {
     emergencyStops: stop => url(`${base}/emergency-stops`, { stop }),
     setup: () => `${base}/setup`,
     schedule: ref => `${base}/schedules/${toPath(ref)}`,
+    cronWorkflow: ref => `${base}/cron-workflows/${toPath(ref)}`,
   };
   return links;
 }

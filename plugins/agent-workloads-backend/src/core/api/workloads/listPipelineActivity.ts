@@ -14,7 +14,7 @@ import type { WorkloadSnapshot } from './WorkloadSnapshot';
 
 type Activity = PipelineActivityList['items'][number];
 
-const LAST_RUNS = 5;
+export const LAST_RUNS = 5;
 
 /** The unfinished runs and last results that the caller may read. Each key is `cluster/namespace/name`. */
 export async function listPipelineActivity(
@@ -107,7 +107,7 @@ function countActiveRuns(
 }
 
 /** The cluster wins, because the archive may lag behind a run that has just ended or started again. */
-function mergeLastRuns(
+export function mergeLastRuns(
   live: readonly WorkloadSnapshot[],
   archived: readonly RunResult[],
 ): Activity['lastRuns'] {

@@ -51,12 +51,7 @@ export async function showParameters(
   if (!access?.isPermitted)
     return { parametersProblem: describeHiddenValues(access) };
   return {
-    parameters: shown.map(parameter => ({
-      name: parameter.name,
-      ...(parameter.source
-        ? { source: access.mask(parameter.source) }
-        : { value: maskParameter(parameter, access.mask) }),
-    })),
+    parameters: maskRunParameters(shown, access.mask),
     ...(!values.parameters && {
       parametersProblem: attempt.files
         ? "The defaults that this attempt ran with weren't recorded."
@@ -80,6 +75,18 @@ export async function showOutputs(
     value: showValue(item, access.mask),
   }));
   return { outputs: { parameters, artifacts: outputs.artifacts } };
+}
+
+export function maskRunParameters(
+  parameters: readonly RunParameter[],
+  mask: TextMask,
+): RunParameter[] {
+  return parameters.map(parameter => ({
+    name: parameter.name,
+    ...(parameter.source
+      ? { source: mask(parameter.source) }
+      : { value: maskParameter(parameter, mask) }),
+  }));
 }
 
 function describeHiddenValues(access: object | undefined): string {

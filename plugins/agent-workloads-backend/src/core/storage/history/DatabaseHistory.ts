@@ -249,9 +249,9 @@ export class DatabaseHistory {
     return matches;
   }
 
-  /** The newest `limit` matches of each filter, in one query and in no particular order. */
+  /** The newest `limit` matches of each filter, in one query and in no particular order. All filters or none name a CronWorkflow. */
   async listLastResults(
-    filters: readonly HistoryFilter[],
+    filters: ReadonlyArray<HistoryFilter & Pick<HistoryQuery, 'cronWorkflow'>>,
     limit: number,
     order: 'created' | 'name' = 'created',
   ): Promise<RunResult[]> {
@@ -259,6 +259,10 @@ export class DatabaseHistory {
     const parts = filters.map(filter => {
       const matches = this.#db(TABLE).where({ newest: true });
       applyFilter(matches, filter);
+      if (filter.cronWorkflow)
+        matches
+          .where({ cron_workflow: filter.cronWorkflow })
+          .select({ cronWorkflow: 'cron_workflow' });
       matches
         .select(
           'cluster',

@@ -189,5 +189,7 @@ export interface RunResult {
   state: WorkloadState;
   standing?: Standing;
   target?: string;
+  /** Only if the query names one. */
+  cronWorkflow?: string;
   createdAt: string;
 }

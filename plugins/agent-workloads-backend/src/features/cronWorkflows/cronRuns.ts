@@ -1,0 +1,65 @@
+import {
+  hasRunEnded,
+  type CronWorkflowView,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  computeStanding,
+  LAST_RUNS,
+  mergeLastRuns,
+  toResourceRef,
+  type AllowedWorkloads,
+  type CallContext,
+  type History,
+  type LiveWorkload,
+  type WorkloadRef,
+} from '../../core';
+
+/** The last finished runs that are in the cluster, newest first, by the resource ref of their CronWorkflow. */
+export type LiveResults = ReadonlyMap<string, readonly LiveWorkload[]>;
+
+export function indexLiveResults(
+  { liveWorkloads, clock }: CallContext,
+  readable: AllowedWorkloads,
+): LiveResults {
+  const results = new Map<string, LiveWorkload[]>();
+  for (const { source } of liveWorkloads.list.read(clock.now()).newestFirst) {
+    const name = source.trigger?.cronWorkflow;
+    if (!name || !hasRunEnded(computeStanding(source.status))) continue;
+    const key = toResourceRef({ ...source.resource, name });
+    const runs = results.get(key) ?? [];
+    if (runs.length < LAST_RUNS && readable.includes(source.resource))
+      results.set(key, [...runs, source]);
+  }
+  return results;
+}
+
+/** Adds the archive's runs for a whole page, in one query. */
+export async function loadLastRuns(
+  history: History,
+  crons: readonly WorkloadRef[],
+  live: LiveResults,
+  { filter }: AllowedWorkloads,
+): Promise<(cron: WorkloadRef) => CronWorkflowView['lastRuns']> {
+  const archived = await history.listLastResults(
+    crons.map(({ cluster, namespace, name }) => ({
+      cronWorkflow: name,
+      allOf: [
+        { column: 'cluster', values: [cluster] },
+        { column: 'namespace', values: [namespace] },
+        { column: 'state', values: ['Completed', 'Failed', 'Rejected'] },
+        ...(filter ? [filter] : []),
+      ],
+    })),
+    LAST_RUNS,
+  );
+  return cron =>
+    mergeLastRuns(
+      live.get(toResourceRef(cron)) ?? [],
+      archived.filter(
+        ({ cluster, namespace, cronWorkflow }) =>
+          cronWorkflow === cron.name &&
+          namespace === cron.namespace &&
+          cluster === cron.cluster,
+      ),
+    ).map(({ target: _target, ...run }) => run);
+}

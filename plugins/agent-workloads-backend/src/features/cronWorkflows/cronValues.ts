@@ -1,0 +1,106 @@
+import type { CronWorkflowView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  CONTENT_PERMISSIONS,
+  createRunMask,
+  createTemplateLookup,
+  listRunParameters,
+  maskRunParameters,
+  truncate,
+  withoutMalformedFields,
+  type AllowedWorkloads,
+  type CallContext,
+  type Workflow,
+} from '../../core';
+import type { LiveCron } from './LiveCron';
+
+type Parameter = NonNullable<CronWorkflowView['parameters']>[number];
+
+const MAX_PROBLEM_LENGTH = 2000;
+const MALFORMED =
+  'Its parameters are malformed. Check it with `argo cron lint`.';
+
+/** The secrets to mask in a namespace, or why the caller gets no values, as the end of a sentence. */
+export type ValueAccess = { secrets: string[] } | { advice: string };
+
+export async function getValueAccess(
+  context: CallContext,
+  values: AllowedWorkloads,
+  { resource }: LiveCron,
+): Promise<ValueAccess> {
+  if (!values.includes(resource))
+    return {
+      advice: `you need the permission ${CONTENT_PERMISSIONS.values.name}`,
+    };
+  return context.getSecrets(resource).then(
+    secrets => ({ secrets }),
+    () => ({ advice: 'try again in a moment' }),
+  );
+}
+
+/** Argo's error can quote values, so it is protected like them. */
+export function showArgoError(
+  live: LiveCron,
+  message: string,
+  access: ValueAccess,
+): string {
+  if ('advice' in access)
+    return `Argo can't submit it. To see its error, ${access.advice}`;
+  const { parameters } = listValues(live);
+  if (!parameters) return `Argo can't submit it. ${MALFORMED}`;
+  const mask = createRunMask(access.secrets, parameters);
+  return truncate(mask(message), MAX_PROBLEM_LENGTH);
+}
+
+export function showCronParameters(
+  live: LiveCron,
+  access: ValueAccess,
+): Pick<CronWorkflowView, 'parameters' | 'parametersProblem'> {
+  if ('advice' in access)
+    return { parametersProblem: `To see the values, ${access.advice}.` };
+  const { parameters, lacksDefaults } = listValues(live);
+  if (!parameters) return { parametersProblem: MALFORMED };
+  const mask = createRunMask(access.secrets, parameters);
+  return {
+    parameters: maskRunParameters(parameters, mask),
+    ...(lacksDefaults && {
+      parametersProblem:
+        "The template's defaults aren't shown, because Backstage can't read the template.",
+    }),
+  };
+}
+
+function listValues({ store, run }: LiveCron): {
+  parameters?: Parameter[];
+  lacksDefaults: boolean;
+} {
+  const { name, clusterScope = false } = run.spec.workflowTemplateRef ?? {};
+  const template =
+    name &&
+    createTemplateLookup(store, run.metadata.namespace)(name, clusterScope);
+  const merged = template ? withTemplate(run, template.spec) : run;
+  return {
+    parameters: readParameters(merged),
+    lacksDefaults: Boolean(name) && !template,
+  };
+}
+
+/** Argo's minimal CRDs accept fields of any type, and one such CronWorkflow must not break the list for everybody. */
+function readParameters(run: Workflow): Parameter[] | undefined {
+  try {
+    const parameters = listRunParameters(run, {}) ?? [];
+    const areNamed = parameters.every(({ name }) => typeof name === 'string');
+    return areNamed ? parameters : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** A run gets the template's arguments, and the CronWorkflow's own take precedence. */
+function withTemplate(run: Workflow, template: Workflow['spec']): Workflow {
+  const { spec } = withoutMalformedFields({ ...run, spec: template });
+  const parameters = [spec, run.spec].flatMap(
+    each => each.arguments?.parameters ?? [],
+  );
+  const entrypoint = run.spec.entrypoint ?? spec.entrypoint;
+  return { ...run, spec: { ...spec, entrypoint, arguments: { parameters } } };
+}

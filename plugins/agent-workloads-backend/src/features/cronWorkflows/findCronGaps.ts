@@ -1,0 +1,58 @@
+import type { Gap } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  summarizeGaps,
+  type AllowedNamespaces,
+  type AllowedWorkloads,
+  type Clusters,
+  type ClusterStore,
+} from '../../core';
+
+export interface CronViewer {
+  readable: AllowedWorkloads;
+  /** Where the caller may see why the backend can't read. */
+  visible: AllowedNamespaces;
+}
+
+const GENERAL_MESSAGE = 'Ask an administrator to check the Setup page';
+
+/** Where CronWorkflows that the caller may read could be missing from a list. */
+export function findCronGaps(
+  clusters: Clusters,
+  scope: { cluster?: string; namespace?: string },
+  viewer: CronViewer,
+): Gap[] {
+  const gaps = [...clusters.values()]
+    .filter(({ name }) => (scope.cluster ?? name) === name)
+    .flatMap(store => [
+      ...findPatternGap(store, scope.namespace),
+      ...findNamespaceGaps(store, scope.namespace, viewer),
+    ]);
+  return summarizeGaps(clusters, gaps);
+}
+
+function findPatternGap(store: ClusterStore, namespace?: string): Gap[] {
+  if (store.patternsSynced) return [];
+  const patterns = namespace ? [store.findPattern(namespace)] : store.patterns;
+  const message = `The backend hasn't listed the namespaces that its patterns connect. ${GENERAL_MESSAGE}`;
+  return patterns.some(pattern => pattern?.showAllRuns)
+    ? [{ cluster: store.name, message }]
+    : [];
+}
+
+function findNamespaceGaps(
+  { name: cluster, connections, cronWorkflows }: ClusterStore,
+  only: string | undefined,
+  { readable, visible }: CronViewer,
+): Gap[] {
+  return [...connections.values()].flatMap(
+    ({ namespace, owner, showAllRuns }) => {
+      if (!showAllRuns || (only ?? namespace) !== namespace) return [];
+      const problem = cronWorkflows.getNamespaceProblem(namespace);
+      const place = { cluster, namespace };
+      if (!problem || !readable.includes({ ...place, name: '', owner }))
+        return [];
+      const message = visible.includes(place) ? problem : GENERAL_MESSAGE;
+      return [{ ...place, message }];
+    },
+  );
+}
