@@ -158,7 +158,10 @@ export {
 } from './domain/actions/actionRecords';
 export { type Proposal, parseProposal } from './domain/contract/proposal';
 export { getProposalError } from './domain/workload/gates/invalidProposal';
-export { findLastingBlocker } from './domain/workload/blockedStep';
+export {
+  findBlockerOtherThanLock,
+  findLastingBlocker,
+} from './domain/workload/blockedStep';
 export { RESULT_ARTIFACT, type StepReport } from './domain/contract/result';
 export { canonicalJson, computeDigest, sha256Hex } from './domain/digest';
 export { parseJson } from './domain/parseJson';
@@ -619,6 +622,7 @@ export {
   wasRetried,
   listSeriesNames,
   MAX_END_DELAY_MS,
+  isShownCronWorkflow,
   isShownRun,
   isOnlyWatched,
   isImportedRun,

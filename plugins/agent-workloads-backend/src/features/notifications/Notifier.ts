@@ -16,6 +16,7 @@ import {
 } from '../../core';
 import { BATCH_NAME_PREFIX } from './batchNotifications';
 import { BatchNotifier } from './BatchNotifier';
+import { CronWorkflowTracker } from './CronWorkflowTracker';
 import type { NotifierOptions, NotifierContext } from './NotifierContext';
 import { pruneNotifications } from './pruneNotifications';
 import { MAX_EVENT_AGE_MS, subtractMs } from './timing';
@@ -33,6 +34,8 @@ const PRUNE_KEY = 'prune';
 const OWNERS_KEY = 'owners';
 /** Sends what had to wait for the end of its hour. */
 const OWNERS_INTERVAL_MS = 60_000;
+const CRON_KEY = 'cronWorkflows';
+const CRON_INTERVAL_MS = 60_000;
 
 /**
  * Sends notifications about the gates and runs of one cluster while this replica is the leader. It compares the archive
@@ -41,6 +44,7 @@ const OWNERS_INTERVAL_MS = 60_000;
 export class Notifier {
   readonly #store: ClusterStore;
   readonly #options: NotifierOptions;
+  readonly #cronWorkflows = new CronWorkflowTracker();
   #controller: Controller | undefined;
   #unsubscribe = () => {};
   #failing = false;
@@ -62,9 +66,10 @@ export class Notifier {
     this.#controller = controller;
     this.#unsubscribe = this.#followWorkloads(controller);
     controller.enqueue(PRUNE_KEY, 'low');
+    controller.enqueue(OWNERS_KEY, 'low');
     const { connections, patterns } = this.#store;
     if ([...patterns, ...connections.values()].some(each => each.showAllRuns))
-      controller.enqueue(OWNERS_KEY, 'low');
+      controller.enqueue(CRON_KEY, 'low');
     controller.start();
     void this.#resync(controller);
   }
@@ -166,6 +171,11 @@ export class Notifier {
       const hasMore = await notifyOwners(context, signal);
       const now = this.#options.clock.now().getTime();
       return { requeueAt: new Date(hasMore ? now : now + OWNERS_INTERVAL_MS) };
+    }
+    if (key === CRON_KEY) {
+      await this.#cronWorkflows.check(context);
+      const now = this.#options.clock.now().getTime();
+      return { requeueAt: new Date(now + CRON_INTERVAL_MS) };
     }
     const ref = parseQueueKey(key);
     const times = ref.name.startsWith(BATCH_NAME_PREFIX)

@@ -40,6 +40,6 @@ export interface NotifierContext {
   options: NotifierOptions;
   /** Called when Backstage has accepted a notification. */
   onSent(): void;
-  /** Called when the owner of a connected namespace may have to hear of a run. */
+  /** Called when an owner may have to hear of a series. */
   onSeriesChange(): void;
 }

@@ -1,12 +1,17 @@
 import type { Knex } from 'knex';
-import type { AttemptKey } from '../../core';
+import { toStorableRow, type AttemptKey } from '../../core';
 
-/** The runs of one template or CronWorkflow, by the last of them. */
-export interface RunSeries extends AttemptKey {
+/** The runs of one template, CronWorkflow or schedule, by the last thing that happened to them. */
+export interface RunSeries {
+  clusterUid: string;
   namespace: string;
   series: string;
-  finishedAt: string;
+  /** Absent if a CronWorkflow starts no runs. */
+  run?: Omit<AttemptKey, 'clusterUid'>;
+  at: string;
   isFailing: boolean;
+  /** Why it is failing, if the run's own message doesn't say. It has no values. */
+  problem?: string;
 }
 
 interface Row {
@@ -17,6 +22,7 @@ interface Row {
   attempt: number;
   finished_at: string;
   is_failing: boolean;
+  problem: string | null;
   notified_failing: boolean;
   notified_at: string;
 }
@@ -32,25 +38,30 @@ export class RunSeriesStore {
     this.#db = db;
   }
 
-  /** A run doesn't replace one that finished later. Within the same second, a failure wins. */
-  async put(run: RunSeries): Promise<void> {
+  /** An event doesn't replace a later one. Within the same second, a failure wins. */
+  async put(event: RunSeries): Promise<void> {
     await this.#db<Row>(TABLE)
-      .insert({
-        ...toKey(run),
-        workload_uid: run.workloadUid,
-        attempt: run.attempt,
-        finished_at: run.finishedAt,
-        is_failing: run.isFailing,
-        notified_failing: false,
-        notified_at: '',
-      })
+      .insert(
+        toStorableRow({
+          ...toKey(event),
+          workload_uid: event.run?.workloadUid ?? '',
+          attempt: event.run?.attempt ?? 0,
+          finished_at: event.at,
+          is_failing: event.isFailing,
+          problem: event.problem ?? null,
+          notified_failing: false,
+          notified_at: '',
+        }),
+      )
       .onConflict(['cluster_uid', 'namespace', 'series'])
-      .merge(['workload_uid', 'attempt', 'finished_at', 'is_failing'])
-      .where(
-        `${TABLE}.finished_at`,
-        run.isFailing ? '<=' : '<',
-        run.finishedAt,
-      );
+      .merge([
+        'workload_uid',
+        'attempt',
+        'finished_at',
+        'is_failing',
+        'problem',
+      ])
+      .where(`${TABLE}.finished_at`, event.isFailing ? '<=' : '<', event.at);
   }
 
   /** Some of the series that have changed since their last notification, if that was before this time. */
@@ -69,10 +80,12 @@ export class RunSeriesStore {
       clusterUid,
       namespace: row.namespace,
       series: row.series,
-      workloadUid: row.workload_uid,
-      attempt: row.attempt,
-      finishedAt: row.finished_at,
+      ...(row.workload_uid && {
+        run: { workloadUid: row.workload_uid, attempt: row.attempt },
+      }),
+      at: row.finished_at,
       isFailing: Boolean(row.is_failing),
+      problem: row.problem ?? undefined,
     }));
   }
 

@@ -27,6 +27,7 @@ export async function findPreviousScheduledRun(
     },
     sort: '-created',
     limit: 1,
+    maxTotal: 1,
   });
   return { before: items[0] };
 }

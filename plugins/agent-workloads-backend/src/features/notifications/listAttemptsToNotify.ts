@@ -1,5 +1,10 @@
 import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { findLastingBlocker, type AttemptKey } from '../../core';
+import {
+  findBlockerOtherThanLock,
+  findLastingBlocker,
+  isExternalRun,
+  type AttemptKey,
+} from '../../core';
 import type { SentNotification } from './NotificationStore';
 import { MAX_EVENT_AGE_MS, subtractMs } from './timing';
 
@@ -28,6 +33,7 @@ export function listAttemptsToNotify(
     !isLongFinished(workload, now) &&
     (hasRecentEvent(workload, now) ||
       findLastingBlocker(workload.status) ||
+      (isExternalRun(workload) && findBlockerOtherThanLock(workload.status)) ||
       gates.some(gate => gate.state === 'Waiting'))
       ? [{ workloadUid: workload.metadata.uid, attempt }]
       : [];

@@ -37,7 +37,7 @@ export async function notifyBlockedStep(
   const { status } = context.store.workloads.get(run) ?? {};
   if (!workloadExists(context, run) || status?.attempt !== run.attempt) return;
   const blocker = findLastingBlocker(status);
-  const recipient = getRequesterOrOwner(run);
+  const recipient = getRequesterOrOwner(context.store, run);
   if (!blocker || !recipient || isExternalRun(run)) return;
   const isAfterGate = status.gates?.some(({ state }) => state === 'Approved');
   // The runs of a batch share their pipeline, and so its problems.

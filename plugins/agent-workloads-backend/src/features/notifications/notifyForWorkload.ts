@@ -1,4 +1,7 @@
-import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  LABELS,
+  type AgentWorkload,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   getNamespaceState,
   getProposalError,
@@ -26,7 +29,8 @@ import { getRequesterOrOwner } from './recipients';
 import { notifyFailedSteps } from './notifyFailedSteps';
 import { notifyBypasses } from './notifyBypasses';
 import { sendStepNotifications } from './sendStepNotifications';
-import { trackRunSeries } from './notifyOwners';
+import { trackBlockedRun } from './trackBlockedRun';
+import { trackRunEnd } from './trackRunEnd';
 
 /** Sends the notifications that are due for a workload. Returns the times at which to reconcile again. */
 export async function notifyForWorkload(
@@ -67,18 +71,16 @@ async function trackLateEnd(
   workload: AgentWorkload,
 ): Promise<void> {
   const { store, options } = context;
-  const { namespace, uid: workloadUid } = workload.metadata;
-  if (
-    !store.connections.get(namespace)?.showAllRuns ||
-    !isLongFinished(workload, options.clock.now())
-  )
-    return;
+  const { namespace, uid: workloadUid, labels } = workload.metadata;
+  const isTracked =
+    store.connections.get(namespace)?.showAllRuns || labels?.[LABELS.schedule];
+  if (!isTracked || !isLongFinished(workload, options.clock.now())) return;
   const run = await options.history.get({
     clusterUid: store.clusterUid,
     workloadUid,
     attempt: workload.status?.attempt ?? 1,
   });
-  if (run && (await trackRunSeries(context, run))) context.onSeriesChange();
+  if (run) await trackRunEnd(context, run);
 }
 
 /** Returns the times at which to reconcile again. */
@@ -89,9 +91,9 @@ async function notifyForAttempt(
   sent: readonly SentNotification[],
   signal: AbortSignal,
 ): Promise<number[]> {
-  if (await trackRunSeries(context, run)) context.onSeriesChange();
+  await trackRunEnd(context, run);
+  const times = await trackBlockedRun(context, run, sent);
   const gates = getVerifiedGates(context, run);
-  const times: number[] = [];
   for (const gate of gates) {
     const last = sent.find(
       ({ scope }) => scope === getGateNotificationScope(gate, run),
@@ -137,7 +139,7 @@ async function notifyForAttempt(
   );
   const last = sent.find(({ scope }) => scope === result?.scope);
   const recipient = getProposalError(run.status)
-    ? getRequesterOrOwner(run)
+    ? getRequesterOrOwner(context.store, run)
     : run.requester;
   // The creator of a batch gets one notification for all its results.
   if (recipient && recipient !== batch?.createdBy)

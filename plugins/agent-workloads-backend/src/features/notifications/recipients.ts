@@ -1,7 +1,11 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   type AttemptRecord,
+  type ClusterStore,
   type GroupMembership,
+  type TemplateName,
+  createTemplateLookup,
+  findPipelineOwner,
   getViewerPermissions,
   getCurrentApprovers,
   listPendingApprovers,
@@ -11,11 +15,37 @@ import {
 export const MAX_NOTIFICATION_RECIPIENTS = 1_000;
 
 /** Who can fix a run. A workload from Git or kubectl has no requester. */
-export function getRequesterOrOwner({
-  requester,
-  owner,
-}: AttemptRecord): string | undefined {
-  return requester ?? owner?.toLowerCase();
+export function getRequesterOrOwner(
+  store: ClusterStore,
+  run: AttemptRecord,
+): string | undefined {
+  return (
+    run.requester ??
+    (run.schedule ? findScheduleOwner(store, run) : run.owner?.toLowerCase())
+  );
+}
+
+/** In an environment, a schedule that names no owner has that of its pipeline or environment. */
+export function findScheduleOwner(
+  store: ClusterStore,
+  {
+    namespace,
+    owner,
+    pipeline,
+  }: { namespace: string; owner?: string; pipeline: TemplateName },
+): string | undefined {
+  if (owner && !store.connections.has(namespace)) return owner.toLowerCase();
+  const lookup = createTemplateLookup(store, namespace);
+  const template = lookup(
+    pipeline.name,
+    pipeline.kind === 'ClusterWorkflowTemplate',
+  );
+  try {
+    return findPipelineOwner(store, namespace, template);
+  } catch {
+    // The annotation is no entity ref.
+    return undefined;
+  }
 }
 
 /** Everybody who could decide on the gate's page now. */

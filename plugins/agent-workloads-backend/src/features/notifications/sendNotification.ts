@@ -3,6 +3,7 @@ import type { SentNotification } from './NotificationStore';
 import {
   listMentionedUsers,
   type NotificationDraft,
+  type Payload,
 } from './gateNotifications';
 import { neutralizeMarkup } from './neutralizeMarkup';
 import type { NotifierContext } from './NotifierContext';
@@ -23,17 +24,29 @@ export async function sendNotification(
   people: string[],
   signal: AbortSignal,
 ): Promise<void> {
-  const { members, notifications } = context.options;
-  const {
-    title,
-    description = '',
-    ...rest
-  } = payload(await members.loadDisplayNames(listMentionedUsers(run)));
-  const sending = notifications.send({
+  const names = await context.options.members.loadDisplayNames(
+    listMentionedUsers(run),
+  );
+  await deliverNotification(
+    context,
+    { ...payload(names), scope },
+    entityRef,
+    signal,
+  );
+  await recordSent(context, run, { scope, content, people });
+}
+
+/** Sends a notification without recording it. */
+export async function deliverNotification(
+  context: NotifierContext,
+  { title, description = '', ...rest }: Payload,
+  entityRef: string[],
+  signal: AbortSignal,
+): Promise<void> {
+  const sending = context.options.notifications.send({
     recipients: { type: 'entity', entityRef },
     payload: {
       ...rest,
-      scope,
       title: truncate(neutralizeMarkup(title), MAX_TITLE_LENGTH),
       description: truncate(
         neutralizeMarkup(description),
@@ -43,7 +56,6 @@ export async function sendNotification(
   });
   await raceWithSignal(sending, signal);
   context.onSent();
-  await recordSent(context, run, { scope, content, people });
 }
 
 export async function recordSent(

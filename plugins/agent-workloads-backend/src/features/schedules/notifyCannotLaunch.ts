@@ -3,11 +3,16 @@ import { stringifyError } from '@backstage/errors';
 import { truncate } from '../../core';
 import {
   buildNotificationScope,
+  findScheduleOwner,
   neutralizeMarkup,
   TOPICS,
 } from '../notifications';
 import type { ScheduleDependencies } from './launchScheduled';
-import { summarizeWorkloadTemplate, toLiveSchedule } from './LiveSchedule';
+import {
+  getScheduledTemplateName,
+  summarizeWorkloadTemplate,
+  toLiveSchedule,
+} from './LiveSchedule';
 
 const MAX_TITLE_LENGTH = 120;
 
@@ -17,8 +22,10 @@ export async function notifyCannotLaunch(
   schedule: AgentWorkloadSchedule,
   problem: string,
 ): Promise<void> {
-  const { requester, owner } = toLiveSchedule(sealer, store, schedule).resource;
-  const entityRef = requester ?? owner;
+  const { resource } = toLiveSchedule(sealer, store, schedule);
+  const pipeline = getScheduledTemplateName(schedule);
+  const entityRef =
+    resource.requester ?? findScheduleOwner(store, { ...resource, pipeline });
   if (!entityRef) return;
   const { namespace, name, uid } = schedule.metadata;
   const path = [store.name, namespace, name].map(encodeURIComponent).join('/');

@@ -57,8 +57,9 @@ export async function reconcileSchedule(
     computeNextStatus(ports, schedule, plan, outcome),
   );
   if (
-    outcome?.condition.reason === CANNOT_START &&
-    !schedule.status?.conditions?.some(({ reason }) => reason === CANNOT_START)
+    outcome &&
+    needsAttention(outcome.condition) &&
+    !schedule.status?.conditions?.some(needsAttention)
   )
     await notifyCannotLaunch(ports, schedule, outcome.condition.message);
   for (const workload of plan.remove) {
@@ -67,6 +68,11 @@ export async function reconcileSchedule(
   }
   const isBlocked = plan.due.kind === 'launch' && !outcome?.handled;
   return { requeueAt: isBlocked ? retryAt : plan.next };
+}
+
+/** True if the schedule launches nothing until somebody changes it or its pipeline. */
+function needsAttention({ reason }: { reason: string }): boolean {
+  return reason === CANNOT_START || reason === 'Invalid';
 }
 
 function planFromCache(

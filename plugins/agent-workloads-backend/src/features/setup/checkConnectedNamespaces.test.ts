@@ -63,6 +63,25 @@ it('asks for nothing that only an environment needs', async () => {
   });
 });
 
+it("only warns of an older role that can't read CronWorkflows, and only with showAllRuns", async () => {
+  const listFindings = async (showAllRuns: boolean) => {
+    const { store, check } = aSetup({ showAllRuns }, /cronworkflows/);
+    store.cronWorkflows.unlisted.set(
+      'demo',
+      "The backend isn't allowed to read CronWorkflows",
+    );
+    return (await check()).filter(line => !line.healthy || line.warning);
+  };
+  expect(await listFindings(false)).toEqual([]);
+  expect(await listFindings(true)).toMatchObject([
+    {
+      what: "demo: The backend can't read CronWorkflows",
+      healthy: true,
+      cure: ['kubectl apply --server-side -k install'],
+    },
+  ]);
+});
+
 it('names each mistake in a connection', async () => {
   const { store, check } = aSetup(
     {

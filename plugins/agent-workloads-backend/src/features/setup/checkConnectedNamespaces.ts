@@ -11,6 +11,7 @@ import {
   getErrorMessage,
 } from '../../core';
 import { skippedCheck } from '../provisioning';
+import { checkCronWorkflows } from './checkCronWorkflows';
 import { checkLaunchers } from './checkLaunchers';
 import { checkListedTemplates } from './checkListedTemplates';
 import { checkApprovalRules } from './checkApprovalRules';
@@ -82,6 +83,7 @@ async function checkConnection(context: Context): Promise<SetupLine[]> {
     run('Rollbacks', checkRollbacks(context)),
     run('Locks', checkStartLocks(context)),
     run('Retries', checkRetryRole(context)),
+    checkCronWorkflows(context.store, context.connection),
   ]);
   const findings = results
     .flat()

@@ -16,6 +16,7 @@ import {
 import { skippedCheck } from '../provisioning';
 import { checkApprovalRules } from './checkApprovalRules';
 import { checkApprovers, checkArtifacts } from './checkConnectedNamespaces';
+import { checkCronWorkflows } from './checkCronWorkflows';
 import { checkLaunchers } from './checkLaunchers';
 import { checkListedTemplates } from './checkListedTemplates';
 import { checkPatternNamespaces } from './checkPatternNamespaces';
@@ -126,6 +127,7 @@ async function checkNamespace(
     run('Launchers', checkLaunchers(context)),
     run('Rollbacks', checkRollbacks(context)),
     run('Locks', checkStartLocks(context)),
+    checkCronWorkflows(context.store, connection),
   ]);
   const { namespace } = connection;
   return results.flat().map(line => ({ namespace, line }));

@@ -123,7 +123,10 @@ export async function checkConnectedRbac(
   user: string,
   namespace: string,
 ): Promise<SetupProblem[]> {
-  const rights = PORTAL_RIGHTS.connected;
+  // Only showAllRuns needs CronWorkflows, and they have a check of their own.
+  const rights = PORTAL_RIGHTS.connected.filter(
+    ({ resource }) => resource !== 'cronworkflows',
+  );
   const missing = await findMissingPermissions(apiFetch, rights, namespace);
   if (missing.length === 0) return [];
   const role = 'agent-workloads-portal-connected';

@@ -3,11 +3,14 @@ import type {
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { INVALID_PROPOSAL_PREFIX } from './gates/invalidProposal';
+import type { Run } from '../run/Run';
 import { findLastingCause } from '../argo/pods/findLastingCause';
 import { formatBlockedStep } from '../argo/pods/findPodStartProblem';
 
 /** Reason of the condition `Succeeded` while a step of the run can't start. */
 export const STEP_BLOCKED = 'StepBlocked';
+
+const LOCK_WAIT_PATTERN = /can’t start: Waiting for .+ lock\b/;
 
 /** What the status says about the first step that can't start, or the first that needs a person. Undefined if all can start. */
 export function describeBlockedStep(
@@ -18,7 +21,32 @@ export function describeBlockedStep(
       ? `${formatBlockedPrefix(step)}${formatBlockedStep(step.blocked)}`
       : [],
   );
-  return messages.find(findLastingCause) ?? messages[0];
+  return (
+    messages.find(findLastingCause) ??
+    messages.find(message => !LOCK_WAIT_PATTERN.test(message)) ??
+    messages[0]
+  );
+}
+
+/** Argo starts no step until it has created the run's volume claims, and waits while a quota refuses them. */
+export function describeBlockedClaim({
+  phase,
+  message = '',
+}: Pick<Run, 'phase' | 'message'>): string | undefined {
+  return phase === 'Pending' &&
+    message.startsWith('Waiting for a PVC to be created')
+    ? `Argo has not started the run: ${message}`
+    : undefined;
+}
+
+/** Why a running run makes no progress. A lock is left out, because its holder has a status of its own. */
+export function findBlockerOtherThanLock({
+  conditions = [],
+}: Pick<AgentWorkloadStatus, 'conditions'> = {}): string | undefined {
+  const message = conditions.find(
+    ({ reason }) => reason === STEP_BLOCKED,
+  )?.message;
+  return message && !LOCK_WAIT_PATTERN.test(message) ? message : undefined;
 }
 
 /** Why a step can't start or a gate can't open, if that won't pass by itself. */

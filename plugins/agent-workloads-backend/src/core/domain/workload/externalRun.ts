@@ -6,6 +6,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Connection } from '../pipeline/connected/Connection';
 import { sha256Hex } from '../digest';
+import type { CronWorkflow } from '../argo/cronWorkflow';
 import type { ArgoNode, Workflow } from '../argo/types';
 import { getEffectiveSpec } from '../argo/effectiveSpec';
 import { readNodes } from '../argo/nodes/nodes';
@@ -82,6 +83,20 @@ export function isShownRun(
     (hasSuspendTemplate(workflow) &&
       listGateNodes(workflow, connection)?.length !== 0)
   );
+}
+
+/** True if `showAllRuns` applies to its runs. */
+export function isShownCronWorkflow(
+  { metadata, spec }: CronWorkflow,
+  { showAllRuns = false, excludedRuns = [] }: Connection,
+): boolean {
+  const names = [metadata.name, spec.workflowSpec?.workflowTemplateRef?.name];
+  const isExcluded = names.some(
+    name =>
+      typeof name === 'string' &&
+      excludedRuns.some(pattern => matchesPattern(pattern, name)),
+  );
+  return showAllRuns && !isExcluded;
 }
 
 /** What a run has in common with others of its kind, the most telling first. */

@@ -8,7 +8,11 @@ import {
   buildEvidenceChangedCondition,
 } from './gates/changedEvidence';
 import type { NewCondition } from './conditions';
-import { describeBlockedStep, STEP_BLOCKED } from './blockedStep';
+import {
+  describeBlockedClaim,
+  describeBlockedStep,
+  STEP_BLOCKED,
+} from './blockedStep';
 import { createStatusMask } from '../run/masking/runSecrets';
 import { describeToleratedSteps } from '../run/describeStepFailures';
 import { describeLaterFailures, findFailureReason } from './findFailureReason';
@@ -248,7 +252,7 @@ function buildSucceededCondition(
   const blocked =
     findGateOpenBlocker(observed) ??
     describePausedAction(gates) ??
-    (run && describeBlockedStep(run.graph));
+    (run && (describeBlockedClaim(run) ?? describeBlockedStep(run.graph)));
   if (blocked) return condition('Unknown', STEP_BLOCKED, blocked);
   const retried = run && describeRetriedStep(run.graph);
   if (retried) return condition('Unknown', STEP_RETRIED, retried);

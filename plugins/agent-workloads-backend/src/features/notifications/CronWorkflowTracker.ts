@@ -1,0 +1,67 @@
+import {
+  getNamespaceState,
+  isShownCronWorkflow,
+  toKubeTimestamp,
+  type ClusterStore,
+} from '../../core';
+import { findCronFailure } from './findCronFailure';
+import type { NotifierContext } from './NotifierContext';
+import { getCronSeriesKey } from './seriesKeys';
+
+interface Finding {
+  problem: string;
+  isStored: boolean;
+}
+
+/**
+ * Notices the CronWorkflows that start no runs. Nothing changes in the cluster when Argo skips a time, so it looks at all
+ * of them in the cache, and uses the database only for a new failure.
+ */
+export class CronWorkflowTracker {
+  /** By namespace and series. */
+  #findings = new Map<string, Finding>();
+
+  /** A failure counts when two checks in a row find it, because GitOps may apply a template a moment after its CronWorkflow. */
+  async check(context: NotifierContext): Promise<void> {
+    const { store, options } = context;
+    const now = options.clock.now();
+    const findings = new Map<string, Finding>();
+    for (const cron of store.cronWorkflows.list()) {
+      const { namespace, name } = cron.metadata;
+      const connection = store.connections.get(namespace);
+      if (!connection || !isShownCronWorkflow(cron, connection)) continue;
+      const problem = findCronFailure(store, cron, now);
+      if (problem === undefined || !isCurrent(store, namespace)) continue;
+      const series = getCronSeriesKey(name, connection);
+      const key = `${namespace}/${series}`;
+      const before = this.#findings.get(key);
+      const finding =
+        before?.problem === problem ? before : { problem, isStored: false };
+      findings.set(key, finding);
+      if (finding !== before || finding.isStored) continue;
+      const { clusterUid } = store;
+      const at = toKubeTimestamp(now);
+      await options.series.put({
+        clusterUid,
+        namespace,
+        series,
+        at,
+        isFailing: true,
+        problem,
+      });
+      finding.isStored = true;
+      context.onSeriesChange();
+    }
+    this.#findings = findings;
+  }
+}
+
+/** While a watch fails, a run that has ended still looks active. */
+function isCurrent(store: ClusterStore, namespace: string): boolean {
+  return (
+    getNamespaceState(store, namespace) === 'synced' &&
+    [store.cronWorkflows, store.externalWorkflows].every(
+      cache => !cache.getNamespaceProblem(namespace),
+    )
+  );
+}

@@ -1,0 +1,425 @@
+import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Connection } from '../../core';
+import { reconcile } from '../../core/reconciler/reconcile';
+import { startApi } from '../../core/wiring/__testUtils__/startApi';
+import {
+  anEnvironment,
+  aSchedule,
+  aTemplate,
+  aWorkload,
+} from '../../testUtils';
+import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
+import { BatchReader } from '../batches';
+import { RUN_LIMITS } from '../externalRuns/limits';
+import { RunRecorders } from '../externalRuns/RunRecorders';
+import { CronWorkflowTracker } from './CronWorkflowTracker';
+import { NotificationStore } from './NotificationStore';
+import { notifyForWorkload } from './notifyForWorkload';
+import { notifyOwners } from './notifyOwners';
+import { RunSeriesStore } from './RunSeriesStore';
+
+jest.setTimeout(60_000);
+
+const { signal } = new AbortController();
+const SPEC = {
+  entrypoint: 'main',
+  templates: [{ name: 'main', container: {} }],
+};
+const TERMINATED = { phase: 'Failed', shutdown: 'Terminate' };
+let api: Awaited<ReturnType<typeof startApi>>;
+afterEach(() => api.stop());
+
+/** Without settings, the namespace is an environment. */
+async function setUp(settings: Partial<Connection> | null = {}) {
+  api = await startApi();
+  const { store, services, clock } = api;
+  if (settings)
+    store.connections.set(
+      'demo',
+      aConnectedNamespace({ showAllRuns: true, ...settings }),
+    );
+  const send = jest.fn();
+  const context = {
+    store,
+    options: {
+      ...services,
+      notifications: { send },
+      log: new NotificationStore(services.db),
+      series: new RunSeriesStore(services.db),
+      batches: new BatchReader(services),
+    },
+    onSent() {},
+    onSeriesChange() {},
+  };
+  const queue = new Set<string>();
+  const recorder = new RunRecorders(services, store, {
+    limits: RUN_LIMITS,
+    enqueue: ({ name }) => queue.add(name),
+  });
+  store.externalWorkflows.onChange(each => recorder.onWorkflowChange(each));
+  await recorder.open();
+  await recorder.catchUp(settings ? ['demo'] : [], signal);
+  let tracker = new CronWorkflowTracker();
+  const now = () => clock.now().toISOString().replace('.000', '');
+  const toMetadata = (name: string) => ({
+    namespace: 'demo',
+    name,
+    uid: name,
+    creationTimestamp: now(),
+  });
+
+  /** Does what the leader does, after this many minutes. */
+  async function pass(minutes = 1) {
+    await clock.advance(minutes * 60_000);
+    for (const name of queue)
+      await recorder.record({ namespace: 'demo', name }, signal);
+    queue.clear();
+    for (const { metadata } of store.workloads.list()) {
+      await reconcile(api.ports, metadata, signal);
+      await notifyForWorkload(context, metadata, signal);
+    }
+    await tracker.check(context);
+    await notifyOwners(context, signal);
+  }
+  return {
+    pass,
+    now,
+    send,
+    restart: () => (tracker = new CronWorkflowTracker()),
+    listSent: () =>
+      send.mock.calls.map(
+        ([{ payload }]) => `${payload.title}. ${payload.description}`,
+      ),
+    putCron: (spec: object, status: object = {}) =>
+      store.put({
+        kind: 'CronWorkflow',
+        metadata: toMetadata('backup'),
+        spec: { schedules: ['*/10 * * * *'], workflowSpec: SPEC, ...spec },
+        status,
+      } as never),
+    putRun(
+      name: string,
+      { phase = 'Running', shutdown = '', waits = '', message = '' } = {},
+    ) {
+      const before = store.externalWorkflows.get({ namespace: 'demo', name });
+      const node = {
+        id: name,
+        name,
+        displayName: 'dump',
+        type: 'Pod',
+        templateName: 'main',
+        phase: 'Pending',
+        message: waits,
+      };
+      store.put({
+        kind: 'Workflow',
+        metadata: before?.metadata ?? {
+          ...toMetadata(name),
+          labels: { 'workflows.argoproj.io/cron-workflow': 'backup' },
+        },
+        spec: { ...SPEC, ...(shutdown && { shutdown }) },
+        status: {
+          phase,
+          ...(message && { message }),
+          startedAt: before?.status?.startedAt ?? now(),
+          ...(['Succeeded', 'Failed'].includes(phase) && { finishedAt: now() }),
+          ...(waits && { nodes: { [name]: node } }),
+        },
+      } as never);
+    },
+  };
+}
+
+describe('a blocked run', () => {
+  const UNSCHEDULABLE =
+    'Unschedulable: 0/3 nodes are available: 3 Insufficient cpu.';
+  const LOCKED = 'Waiting for demo/Mutex/db lock. Lock status: 0/1';
+
+  it.each([
+    [{ waits: 'CreateContainerConfigError: secret "db" not found' }],
+    [
+      {
+        phase: 'Pending',
+        message: 'Waiting for a PVC to be created. exceeded quota: storage',
+      },
+    ],
+  ])(
+    'is reported after 15 minutes, and so is its recovery: %j',
+    async blocked => {
+      const { putRun, pass, listSent } = await setUp();
+      putRun('a', blocked);
+      await pass();
+      await pass(14);
+      expect(listSent()).toEqual([]);
+      await pass();
+      await pass(60);
+      putRun('a', { phase: 'Succeeded' });
+      await pass();
+      expect(listSent()).toEqual([
+        expect.stringMatching(
+          /^Failing: backup in demo. A run has been blocked for 15 minutes/,
+        ),
+        'Recovered: backup in demo. Its last run succeeded.',
+      ]);
+    },
+  );
+
+  it("doesn't count the time behind a lock, or an earlier wait", async () => {
+    const { putRun, pass, listSent } = await setUp();
+    for (const waits of [
+      UNSCHEDULABLE,
+      LOCKED,
+      LOCKED,
+      LOCKED,
+      UNSCHEDULABLE,
+    ]) {
+      putRun('a', { waits });
+      await pass(0);
+      await pass(10);
+    }
+    expect(listSent()).toEqual([]);
+    await pass(5);
+    expect(listSent()).toHaveLength(1);
+  });
+
+  it("doesn't undo the recovery by later runs", async () => {
+    const { putRun, pass, listSent } = await setUp();
+    putRun('a', { waits: UNSCHEDULABLE });
+    await pass();
+    await pass(15);
+    await pass();
+    putRun('b', { phase: 'Succeeded' });
+    for (let hour = 0; hour < 3; hour++) await pass(60);
+    expect(listSent().map(text => text.split(':')[0])).toEqual([
+      'Failing',
+      'Recovered',
+    ]);
+  });
+});
+
+it.each([
+  ['Replace', ['Two runs in a row were replaced']],
+  ['Allow', []],
+  ['unreadable', ['Two runs in a row were stopped']],
+])(
+  'reports two terminated runs in a row if the policy is %s',
+  async (concurrencyPolicy, expected) => {
+    const { putCron, putRun, pass, listSent } = await setUp();
+    if (concurrencyPolicy === 'unreadable')
+      api.store.cronWorkflows.unlisted.set('demo', 'forbidden');
+    else putCron({ concurrencyPolicy });
+    for (const [name, end] of [
+      ['a', TERMINATED],
+      ['b', { phase: 'Succeeded' }],
+      ['c', TERMINATED],
+      ['d', TERMINATED],
+    ] as const) {
+      expect(listSent()).toEqual([]);
+      putRun(name, end);
+      await pass();
+    }
+    expect(listSent()).toEqual(
+      expected.map(text => expect.stringContaining(text)),
+    );
+  },
+);
+
+it.each([
+  [{}, 1],
+  [{ suspend: true }, 0],
+  [{ when: '{{= cronworkflow.failed == 0 }}' }, 0],
+  [{ concurrencyPolicy: 'Allow' }, 0],
+])(
+  'reports the second time that Forbid skips, with %j',
+  async (spec, count) => {
+    const { putCron, putRun, pass, listSent, now } = await setUp();
+    await pass(10 - (api.clock.now().getUTCMinutes() % 10));
+    putRun('a');
+    putCron(
+      { concurrencyPolicy: 'Forbid', ...spec },
+      { active: [{ name: 'a', uid: 'a' }], lastScheduledTime: now() },
+    );
+    await pass(18);
+    await pass();
+    expect(listSent()).toEqual([]);
+    await pass();
+    await pass();
+    expect(listSent()).toEqual(
+      Array(count).fill(
+        expect.stringContaining(
+          'skipped two scheduled times, because its run a is still active',
+        ),
+      ),
+    );
+  },
+);
+
+describe("a CronWorkflow that Argo can't submit", () => {
+  const refused = {
+    conditions: [
+      { type: 'SubmissionError', status: 'True', message: 'token=hunter2' },
+    ],
+  };
+
+  it("is reported once, without Argo's text, and recovers only with a later run", async () => {
+    const { putCron, putRun, pass, listSent, send, restart } = await setUp();
+    putCron({}, refused);
+    await pass();
+    await pass();
+    expect(send.mock.calls).toMatchObject([
+      [
+        {
+          payload: {
+            link: '/agent-workloads/cron-workflows/embedded/demo/backup',
+          },
+        },
+      ],
+    ]);
+    putRun('started-before', { phase: 'Succeeded' });
+    restart();
+    for (let hour = 0; hour < 3; hour++) await pass(60);
+    putCron({});
+    putRun('next', { phase: 'Succeeded' });
+    await pass();
+    expect(listSent()).toEqual([
+      "Failing: backup in demo. Argo can't submit its runs. Open the CronWorkflow for Argo's error. Further failures aren't reported until a run has succeeded.",
+      'Recovered: backup in demo. Its last run succeeded.',
+    ]);
+  });
+
+  const calls = (name: string, clusterScope = false) => ({
+    entrypoint: 'main',
+    templates: [
+      {
+        name: 'main',
+        steps: [
+          [
+            {
+              name: 'a',
+              templateRef: { name, template: 'main', clusterScope },
+            },
+          ],
+        ],
+      },
+      {
+        name: 'unused',
+        steps: [
+          [{ name: 'a', templateRef: { name: 'retired', template: 'main' } }],
+        ],
+      },
+    ],
+  });
+
+  it.each([
+    ['its template is missing', { workflowTemplateRef: { name: 'gone' } }, 1],
+    [
+      'a template that it calls through another is missing',
+      { workflowTemplateRef: { name: 'wrapper' } },
+      1,
+    ],
+    ['only an unused step calls a missing one', calls('present'), 0],
+    ['a parameter names the template', calls('{{workflow.parameters.job}}'), 0],
+    ["the backend can't read cluster templates", calls('gone', true), 0],
+    [
+      'its spec is malformed',
+      { entrypoint: 'main', templates: { main: {} } },
+      0,
+    ],
+  ])(
+    'is noticed without an error from Argo, or not, if %s',
+    async (_, workflowSpec, count) => {
+      const { putCron, pass, listSent } = await setUp();
+      for (const [name, spec] of Object.entries({
+        wrapper: calls('gone'),
+        present: SPEC,
+      }))
+        api.store.put({ ...aTemplate({ metadata: { name } }), spec });
+      api.store.clusterTemplates.problem = 'forbidden';
+      putCron({ workflowSpec });
+      await pass();
+      expect(listSent()).toEqual([]);
+      await pass();
+      expect(listSent()).toEqual(
+        Array(count).fill(
+          expect.stringContaining("The WorkflowTemplate gone doesn't exist"),
+        ),
+      );
+    },
+  );
+
+  it('is left out by excludedRuns', async () => {
+    const { putCron, pass, listSent } = await setUp({
+      excludedRuns: ['back*'],
+    });
+    putCron({}, refused);
+    await pass();
+    await pass();
+    expect(listSent()).toEqual([]);
+  });
+});
+
+it.each([
+  ['an environment', null, 'group:default/shop'],
+  [
+    'a connection without showAllRuns',
+    {
+      showAllRuns: false,
+      owner: 'group:default/data',
+      templates: [{ name: '*', parameters: ['*'] }],
+    },
+    'group:default/data',
+  ],
+])(
+  'tells the owner of %s when a schedule from Git fails and recovers',
+  async (_, settings, owner) => {
+    const { pass, send, now } = await setUp(settings);
+    const { store } = api;
+    const environment = anEnvironment();
+    const annotations = { 'agent-workloads.io/owner': 'group:default/shop' };
+    store.put({
+      ...environment,
+      metadata: { ...environment.metadata, annotations },
+    });
+    store.put(aTemplate());
+    store.schedules.put(aSchedule());
+    for (const [name, phase] of [
+      ['nightly-1', 'Failed'],
+      ['nightly-2', 'Failed'],
+      ['nightly-3', 'Succeeded'],
+    ]) {
+      const { metadata, spec } = aWorkload();
+      const { owner: _owner, targetUrls, ...ownerless } = spec;
+      await store.createWorkload(
+        {
+          metadata: {
+            namespace: metadata.namespace,
+            name,
+            labels: { [LABELS.schedule]: 'nightly' },
+          },
+          spec: { ...ownerless, ...(settings ? { owner } : { targetUrls }) },
+        } as never,
+        { dryRun: false },
+      );
+      await pass(60);
+      await pass();
+      const workflow = store.workflows.get({
+        namespace: 'demo',
+        name: `${name}-1`,
+      });
+      store.put({
+        ...workflow,
+        status: { phase, startedAt: now(), finishedAt: now() },
+      } as never);
+      await pass();
+    }
+    expect(
+      send.mock.calls.map(([{ recipients, payload }]) => [
+        recipients.entityRef,
+        payload.title,
+      ]),
+    ).toEqual([
+      [[owner], 'Failing: nightly in demo'],
+      [[owner], 'Recovered: nightly in demo'],
+    ]);
+  },
+);
