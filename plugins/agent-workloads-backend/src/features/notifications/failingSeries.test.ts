@@ -380,7 +380,7 @@ it.each([
       ...environment,
       metadata: { ...environment.metadata, annotations },
     });
-    store.put(aTemplate());
+    store.put({ ...aTemplate(), ...(settings && { spec: SPEC }) });
     store.schedules.put(aSchedule());
     for (const [name, phase] of [
       ['nightly-1', 'Failed'],
