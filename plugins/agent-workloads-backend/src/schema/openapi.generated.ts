@@ -7951,7 +7951,7 @@ export const spec = {
             "properties": {
               "workflowDeleted": {
                 "type": "boolean",
-                "description": "True if the run has ended, and its Workflow is no longer in the cluster. Only set for a single workload, in a namespace with `showAllRuns`."
+                "description": "True if the run has ended, and its Workflow is no longer in the cluster. Only set for a single workload, while its namespace is connected."
               },
               "workflowName": {
                 "type": "string",
@@ -14405,6 +14405,67 @@ export const spec = {
           "parametersProblem": {
             "type": "string",
             "description": "Why `parameters` is absent or lacks the defaults."
+          },
+          "copy": {
+            "type": "object",
+            "description": "What a launch of the current template can take over from a run that was started outside Backstage. The pipeline's `problems` say whether the caller may launch it.",
+            "required": [
+              "parameters",
+              "omitted"
+            ],
+            "properties": {
+              "parameters": {
+                "type": "object",
+                "additionalProperties": {
+                  "type": "string"
+                },
+                "description": "The values to pass to the launch. Those that equal the template's defaults are left out, and none is masked."
+              },
+              "omitted": {
+                "type": "array",
+                "description": "The parameters whose values a launch can't take over. Unless you pass another value, they get the template's default.",
+                "items": {
+                  "type": "object",
+                  "required": [
+                    "name",
+                    "reason"
+                  ],
+                  "properties": {
+                    "name": {
+                      "type": "string",
+                      "description": "The parameter's name."
+                    },
+                    "reason": {
+                      "type": "string",
+                      "enum": [
+                        "Hidden",
+                        "NotRecorded",
+                        "NotListed",
+                        "NotDeclared",
+                        "Expression",
+                        "FromSource",
+                        "TooLong",
+                        "ControlCharacter",
+                        "Masked",
+                        "NotAChoice"
+                      ],
+                      "description": "Why the value is omitted. `Hidden` means that `parametersProblem` applies, `NotListed` that the connection doesn't let launchers set it, `Expression` that it contains `{{`, and `FromSource` that Argo read it from a ConfigMap."
+                    }
+                  }
+                }
+              },
+              "omittedSettings": {
+                "type": "array",
+                "items": {
+                  "type": "string"
+                },
+                "description": "The fields of the Workflow's spec that differ from the template and that a launch can't set, such as `entrypoint` or `arguments.artifacts.data`. Absent if they weren't recorded."
+              }
+            }
+          },
+          "copyProblem": {
+            "type": "string",
+            "description": "Why a run that was started outside Backstage has no `copy`."
           },
           "outputs": {
             "type": "object",

@@ -2162,7 +2162,7 @@ components:
           description: Present if the run was started outside Backstage.
           required: [workflowName]
           properties:
-            workflowDeleted: { type: boolean, description: "True if the run has ended, and its Workflow is no longer in the cluster. Only set for a single workload, in a namespace with `showAllRuns`." }
+            workflowDeleted: { type: boolean, description: "True if the run has ended, and its Workflow is no longer in the cluster. Only set for a single workload, while its namespace is connected." }
             workflowName: { type: string, description: The name of the Argo Workflow that this workload tracks. }
             creator: { type: string, description: "Who started the Workflow, according to Argo's labels. It isn't verified." }
             cronWorkflow: { type: string, description: "The name of the CronWorkflow that started the Workflow, according to Argo's labels." }
@@ -4011,6 +4011,23 @@ components:
         archived: { type: boolean, description: 'True if this data comes from the archive in the database, and not from the cluster.' }
         parameters: { type: array, items: { $ref: '#/components/schemas/Parameter' }, description: 'The values that the attempt runs with, including defaults, with secrets masked. Those that the controller or the environment supplies are omitted. Absent if there are none, and without the permission `agentworkload.artifact.read`.' }
         parametersProblem: { type: string, description: Why `parameters` is absent or lacks the defaults. }
+        copy:
+          type: object
+          description: "What a launch of the current template can take over from a run that was started outside Backstage. The pipeline's `problems` say whether the caller may launch it."
+          required: [parameters, omitted]
+          properties:
+            parameters: { type: object, additionalProperties: { type: string }, description: "The values to pass to the launch. Those that equal the template's defaults are left out, and none is masked." }
+            omitted:
+              type: array
+              description: The parameters whose values a launch can't take over. Unless you pass another value, they get the template's default.
+              items:
+                type: object
+                required: [name, reason]
+                properties:
+                  name: { type: string, description: The parameter's name. }
+                  reason: { type: string, enum: [Hidden, NotRecorded, NotListed, NotDeclared, Expression, FromSource, TooLong, ControlCharacter, Masked, NotAChoice], description: "Why the value is omitted. `Hidden` means that `parametersProblem` applies, `NotListed` that the connection doesn't let launchers set it, `Expression` that it contains `{{`, and `FromSource` that Argo read it from a ConfigMap." }
+            omittedSettings: { type: array, items: { type: string }, description: "The fields of the Workflow's spec that differ from the template and that a launch can't set, such as `entrypoint` or `arguments.artifacts.data`. Absent if they weren't recorded." }
+        copyProblem: { type: string, description: Why a run that was started outside Backstage has no `copy`. }
         outputs:
           type: object
           description: "What the Workflow produced: the outputs of its entrypoint, and its global outputs. Absent if there are none, without the permission `agentworkload.artifact.read`, and if a version up to 0.5.0 archived the attempt."

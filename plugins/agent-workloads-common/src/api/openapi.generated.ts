@@ -2624,7 +2624,7 @@ export interface components {
             };
             /** @description Present if the run was started outside Backstage. */
             external?: {
-                /** @description True if the run has ended, and its Workflow is no longer in the cluster. Only set for a single workload, in a namespace with `showAllRuns`. */
+                /** @description True if the run has ended, and its Workflow is no longer in the cluster. Only set for a single workload, while its namespace is connected. */
                 workflowDeleted?: boolean;
                 /** @description The name of the Argo Workflow that this workload tracks. */
                 workflowName: string;
@@ -5156,6 +5156,27 @@ export interface components {
             parameters?: components["schemas"]["Parameter"][];
             /** @description Why `parameters` is absent or lacks the defaults. */
             parametersProblem?: string;
+            /** @description What a launch of the current template can take over from a run that was started outside Backstage. The pipeline's `problems` say whether the caller may launch it. */
+            copy?: {
+                /** @description The values to pass to the launch. Those that equal the template's defaults are left out, and none is masked. */
+                parameters: {
+                    [key: string]: string;
+                };
+                /** @description The parameters whose values a launch can't take over. Unless you pass another value, they get the template's default. */
+                omitted: {
+                    /** @description The parameter's name. */
+                    name: string;
+                    /**
+                     * @description Why the value is omitted. `Hidden` means that `parametersProblem` applies, `NotListed` that the connection doesn't let launchers set it, `Expression` that it contains `{{`, and `FromSource` that Argo read it from a ConfigMap.
+                     * @enum {string}
+                     */
+                    reason: "Hidden" | "NotRecorded" | "NotListed" | "NotDeclared" | "Expression" | "FromSource" | "TooLong" | "ControlCharacter" | "Masked" | "NotAChoice";
+                }[];
+                /** @description The fields of the Workflow's spec that differ from the template and that a launch can't set, such as `entrypoint` or `arguments.artifacts.data`. Absent if they weren't recorded. */
+                omittedSettings?: string[];
+            };
+            /** @description Why a run that was started outside Backstage has no `copy`. */
+            copyProblem?: string;
             /** @description What the Workflow produced: the outputs of its entrypoint, and its global outputs. Absent if there are none, without the permission `agentworkload.artifact.read`, and if a version up to 0.5.0 archived the attempt. */
             outputs?: {
                 /** @description The output parameters, with secrets masked. The middle of a very long value is cut out. */

@@ -50,6 +50,8 @@ import {
 } from './initialForm';
 import { listDroppedValues } from './listDroppedValues';
 import type { LoadedPipelines } from './loadPipelineChoices';
+import { OmittedValues } from './OmittedValues';
+import { isPipelineOf, withoutOmittedDefaults } from './outsideRun';
 import { PipelineSelect } from './PipelineSelect';
 import { getTargets, MAX_TARGETS, toTargetForm, withTargets } from './targets';
 import { useLaunch } from './useLaunch';
@@ -93,10 +95,20 @@ export const LaunchPanel = (props: {
   const pipeline = isChanged
     ? changed
     : pipelines.find(each => toPipelineKey(each) === chosen);
-  const earlier = props.earlier && {
-    ...props.earlier,
-    spec: withoutDefaultRules(props.earlier.spec, pipeline),
-  };
+  // The spec of an outside run is only the backend's record of it, so a launch takes nothing from there.
+  const outside = props.earlier?.external && props.earlier;
+  const earlier =
+    props.earlier && !outside
+      ? {
+          ...props.earlier,
+          spec: withoutDefaultRules(props.earlier.spec, pipeline),
+        }
+      : undefined;
+  const [usesDefaults, setUsesDefaults] = useState(false);
+  const shownPipeline =
+    pipeline && outside && !usesDefaults
+      ? withoutOmittedDefaults(outside, pipeline)
+      : pipeline;
   const { userEntityRef: me, ownershipEntityRefs: refs } = user;
   const owners = [...refs.filter(ref => ref !== me), me];
   const { kept, lost } = copyDefaults(earlier, pipeline);
@@ -105,7 +117,8 @@ export const LaunchPanel = (props: {
     if (schedule) return scheduleToForm(schedule);
     if (batch) return batchToForm(batch, params, pipeline);
     const start = getInitialForm(params, copied);
-    return { ...start, parameters: { ...kept, ...start.parameters } };
+    const values = outside?.copy?.parameters ?? kept;
+    return { ...start, parameters: { ...values, ...start.parameters } };
   };
   const initial = {
     typed: getInitialValues(),
@@ -146,8 +159,8 @@ export const LaunchPanel = (props: {
   const hasTooMany = targets.length > maxTargets;
   const lacksTarget = hasTarget && targets.length === 0;
   const problems: LaunchProblems = {
-    ...(pipeline &&
-      getLaunchProblems(pipeline, form, initial.typed.parameters)),
+    ...(shownPipeline &&
+      getLaunchProblems(shownPipeline, form, initial.typed.parameters)),
     ...getRepeatProblems(repeat, form.name),
   };
   const unchecked =
@@ -314,6 +327,14 @@ export const LaunchPanel = (props: {
         }}
       />
       <StopBanner target={{ ...pipeline, pipeline }} />
+      {outside && pipeline && isPipelineOf(outside, pipeline) && (
+        <OmittedValues
+          run={outside}
+          pipeline={pipeline}
+          usesDefaults={usesDefaults}
+          onUseDefaults={setUsesDefaults}
+        />
+      )}
       <DroppedValues values={dropped} />
       {hasTarget && (
         <ComponentPicker
@@ -325,11 +346,11 @@ export const LaunchPanel = (props: {
           }
         />
       )}
-      {pipeline ? (
+      {shownPipeline ? (
         <LaunchFields
           {...fields}
           key={chosen}
-          pipeline={{ ...pipeline, terms }}
+          pipeline={{ ...shownPipeline, terms }}
           hasName={!schedule}
           showsDefaults={isChanged || dropped.length > 0}
           manifest={dryRun?.manifest}

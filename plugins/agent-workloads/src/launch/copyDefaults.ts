@@ -9,7 +9,10 @@ import { getInitialForm } from './initialForm';
 
 /** A run with the values of the attempt that is copied. They are absent if the user can't read them. */
 export type CopiedRun = WorkloadDetail &
-  Pick<AttemptView, 'parameters' | 'parametersProblem'>;
+  Pick<
+    AttemptView,
+    'parameters' | 'parametersProblem' | 'copy' | 'copyProblem'
+  >;
 
 /** How the backend marks what it leaves out of a value. */
 const MASK = '***';

@@ -77,6 +77,31 @@ export const launchMessages = {
     gateSeconds: 'Approval timeout',
     runSeconds: 'Run timeout',
   },
+  outside: {
+    all: 'The form starts with the values of {{name}}.',
+    failed: 'Couldn’t copy the values of {{name}}. {{reason}}.',
+    title: 'Not everything can be copied from {{name}}',
+    useDefaults: 'Use the template’s defaults for the missing values',
+    settings:
+      'The Workflow also set {{names}}. A launch uses the template’s settings instead.',
+    unknownSettings:
+      'It wasn’t recorded whether the Workflow had other settings, such as its own entrypoint or service account. A launch uses the template’s.',
+    reason: {
+      Hidden: '{{names}}: hidden. {{problem}}',
+      NotRecorded: '{{names}}: not recorded for this run.',
+      NotListed:
+        '{{names}}: can’t be set from Backstage, so the template’s value applies instead of the run’s.',
+      NotDeclared: '{{names}}: not among the template’s parameters.',
+      Expression:
+        '{{names}}: set by an Argo expression, which a launch can’t pass.',
+      FromSource: '{{names}}: read from a ConfigMap.',
+      TooLong: '{{names}}: too long to copy.',
+      ControlCharacter:
+        '{{names}}: set to a text with control characters, which a launch can’t pass.',
+      Masked: '{{names}}: masked as a secret, in whole or in part.',
+      NotAChoice: '{{names}}: set to a value that the template doesn’t offer.',
+    },
+  },
   dropped: {
     title: 'These values won’t be used',
     text: 'If you still need one, enter it in the field that replaces it.',

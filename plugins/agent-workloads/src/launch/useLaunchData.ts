@@ -28,12 +28,9 @@ async function loadRun(
   // A run that never started has no attempt.
   const attempt = source.attempt ?? run.attempts[0]?.attempt;
   if (attempt === undefined) return run;
-  const { parameters, parametersProblem } = await api.getAttempt(
-    source,
-    attempt,
-    options,
-  );
-  return { ...run, parameters, parametersProblem };
+  const { parameters, parametersProblem, copy, copyProblem } =
+    await api.getAttempt(source, attempt, options);
+  return { ...run, parameters, parametersProblem, copy, copyProblem };
 }
 
 /**

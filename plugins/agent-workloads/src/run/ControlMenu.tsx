@@ -26,9 +26,12 @@ export const ControlMenu = (props: {
   workload: WorkloadDetail;
   /** The launch page with the same inputs. */
   copyLink?: string;
+  /** Why an outside run has no such link. */
+  copyRefusal?: string;
   onChoose(action: ControlAction | 'retry'): void;
 }) => {
-  const { workload, copyLink, onChoose } = props;
+  const { workload, copyLink, copyRefusal, onChoose } = props;
+  const copy = workload.external ? 'launchWithValues' : 'copy';
   const t = useText();
   const classes = useStyles();
   const [anchor, setAnchor] = useState<HTMLElement>();
@@ -80,8 +83,19 @@ export const ControlMenu = (props: {
         {copyLink && (
           <MenuItem component={Link} to={copyLink} className={classes.item}>
             <ListItemText
-              primary={t('control.copy')}
-              secondary={t('control.effect.copy')}
+              primary={t(`control.${copy}`)}
+              secondary={t(`control.effect.${copy}`)}
+            />
+          </MenuItem>
+        )}
+        {copyRefusal && (
+          <MenuItem
+            aria-disabled
+            className={`${classes.item} ${classes.refused}`}
+          >
+            <ListItemText
+              primary={t(`control.${copy}`)}
+              secondary={copyRefusal}
             />
           </MenuItem>
         )}

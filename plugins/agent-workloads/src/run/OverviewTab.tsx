@@ -7,6 +7,7 @@ import { AnswerSection } from './AnswerSection';
 import { EmptyState } from '../shared/components/EmptyState';
 import type { AttemptProps } from './AttemptProps';
 import { OutputsSection } from './OutputsSection';
+import { RunAgainSection } from './RunAgainSection';
 import { FailureSection } from './failures/FailureSection';
 import { OtherFailures } from './failures/OtherFailures';
 import { StepsSection } from './steps/StepsSection';
@@ -31,9 +32,13 @@ export const OverviewTab = ({ workload, attempt }: AttemptProps) => {
   const failure = query.data && (
     <FailureSection workload={workload} view={query.data} />
   );
+  const runAgain = query.data && workload.external && (
+    <RunAgainSection workload={workload} view={query.data} />
+  );
   return (
     <>
       {!isCompleted && failure}
+      {!isCompleted && runAgain}
       {query.data && <OtherFailures workload={workload} view={query.data} />}
       {record?.phase === 'Completed' &&
         getShownState(record) !== 'NothingFound' && (
@@ -61,6 +66,7 @@ export const OverviewTab = ({ workload, attempt }: AttemptProps) => {
         }
       </Await>
       <RunValues attempt={query.data} spec={record?.spec} frame={Section} />
+      {isCompleted && runAgain}
     </>
   );
 };

@@ -1,7 +1,10 @@
 import { useState } from 'react';
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
-import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  isFinalPhase,
+  type WorkloadDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useMayLaunch } from '../shared/hooks/useMayLaunch';
 import { ButtonLink } from '../shared/components/ButtonLink';
 import { getAttemptParam, useLinks } from '../shared/hooks/useLinks';
@@ -13,6 +16,7 @@ import { ControlMenu } from './ControlMenu';
 import { RetryDialog } from './RetryDialog';
 import { RevokeButton } from './RevokeButton';
 import { useControl } from './useControl';
+import { useOutsideLaunch } from './useOutsideLaunch';
 import { useSwitchAttempt } from './useAttemptParams';
 
 const useStyles = makeStyles(theme => ({
@@ -47,6 +51,7 @@ export const RunControls = (props: {
     useMayLaunch(workload) && !workload.external
       ? links.launchAgain(workload, getAttemptParam(workload, attempt))
       : undefined;
+  const outside = useOutsideLaunch(workload, attempt);
   const isNewest = attempt === workload.attempt;
   // Beside Approve and Reject, Stop would look like a third answer.
   const waitsForMe = workload.gates.some(gate => gate.waitingForMe);
@@ -80,8 +85,18 @@ export const RunControls = (props: {
             {t(`control.${primaryAction}`)}
           </Button>
         )}
+      {outside.link && (!hasControls || isFinalPhase(workload.phase)) && (
+        <ButtonLink to={outside.link} variant="outlined" color="primary">
+          {t('control.launchWithValues')}
+        </ButtonLink>
+      )}
       {hasControls && (
-        <ControlMenu workload={workload} copyLink={copyLink} onChoose={open} />
+        <ControlMenu
+          workload={workload}
+          copyLink={copyLink ?? outside.link}
+          copyRefusal={outside.refusal}
+          onChoose={open}
+        />
       )}
       {!hasControls && copyLink && (
         <ButtonLink to={copyLink} variant="outlined" color="primary">

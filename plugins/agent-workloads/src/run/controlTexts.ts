@@ -8,6 +8,7 @@ export const controlMessages = {
   retry: 'Retry',
   runAgain: 'Run again',
   copy: 'Copy to a new workload',
+  launchWithValues: 'Launch with these values',
   stop: 'Stop',
   terminate: 'Terminate',
   delete: 'Delete',
@@ -23,15 +24,24 @@ export const controlMessages = {
     runAnew:
       'Starts a new attempt from the beginning, with you as the requester. Earlier approvals don’t count for it.',
     runInArgo:
-      'A run that started outside Backstage can only be run again in Argo.',
+      'A run that started outside Backstage is skipped. Open it to launch its template with the same values.',
     deleteRecord:
       'For a run that started outside Backstage, this removes only Backstage’s record. The Workflow isn’t stopped or deleted. If it is still waiting at a gate, it reappears without the approvals given so far.',
     copy: 'Opens the launch form with the same inputs.',
+    launchWithValues: 'Opens the launch form for this run’s template.',
     stop: 'Ends the run and closes its gates. Exit handlers still run.',
     stopBeforeStart: 'Ends the run without running any step or exit handler.',
     terminate: 'Ends the run immediately, without exit handlers.',
     delete:
       'Ends the run immediately and removes the workload from its cluster. The archive keeps its attempts and files.',
+  },
+  outside: {
+    title: 'Run it again',
+    refused: 'You can’t launch this run from Backstage. {{reason}}',
+    retry:
+      'To repeat only the failed steps, run this against the cluster {{cluster}}:',
+    deleted:
+      'The Workflow has been deleted from the cluster, so Argo can’t retry it there.',
   },
   gateless: {
     runAgain:

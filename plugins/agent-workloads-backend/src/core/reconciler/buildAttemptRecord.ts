@@ -69,6 +69,7 @@ export function buildAttemptRecord(
     ...(!observed.kind.isLaunched && {
       trigger: readTrigger(metadata),
       submitter: findSubmitter(observed.workload),
+      submission: observed.run?.readSubmission() ?? previous?.submission,
     }),
     ...(isGateless && { isGateless }),
     pipeline: { name, kind: kind ?? 'WorkflowTemplate' },

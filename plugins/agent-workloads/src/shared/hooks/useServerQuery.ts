@@ -172,6 +172,7 @@ export function useLiveQuery<T>(
     /** True if only a signal can announce a change. */
     isFinal?: boolean;
     staleTime?: number;
+    enabled?: boolean;
   } = {},
 ): ServerQuery<T> {
   const {
@@ -179,9 +180,11 @@ export function useLiveQuery<T>(
     isWaiting = () => false,
     isFinal,
     staleTime = 0,
+    enabled = true,
   } = options;
   const client = useQueryClient();
   const query = useData(queryKey, queryFn, {
+    enabled,
     staleTime,
     refetchOnWindowFocus: 'always',
     refetchInterval({ state: { data } }) {
@@ -193,7 +196,7 @@ export function useLiveQuery<T>(
     retryDelay: POLL_MS,
   });
   useSignals(({ uid }) => {
-    if (document.hidden) return;
+    if (document.hidden || !enabled) return;
     if (!isAffectedBy) void refetchSoon(client, queryKey, LIST_THROTTLE_MS);
     else if (isAffectedBy(uid, query.data))
       void refetchSoon(client, queryKey, 0);

@@ -64,11 +64,15 @@ export function useWorkloadAtAttempt(
 }
 
 /** The steps of one attempt, live. */
-export function useAttempt(ref: KnownWorkload, attempt: number) {
+export function useAttempt(
+  ref: KnownWorkload,
+  attempt: number,
+  options?: { enabled: boolean },
+) {
   return useLiveQuery(
     ['attempt', ref.uid, attempt],
-    (api, options) => api.getAttempt(ref, attempt, options),
-    { isAffectedBy: matchUid(ref), isWaiting },
+    (api, request) => api.getAttempt(ref, attempt, request),
+    { ...options, isAffectedBy: matchUid(ref), isWaiting },
   );
 }
 

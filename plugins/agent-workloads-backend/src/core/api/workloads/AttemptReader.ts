@@ -53,6 +53,7 @@ import { listPassedGates } from '../../domain/run/start/listPassedGates';
 import { getRunScope } from '../../domain/run/scope';
 import { withArchivedGates } from '../../domain/gate/gateWindow';
 import type { RunOutputs } from '../../domain/run/readRunOutputs';
+import type { Submission } from '../../domain/run/readSubmission';
 import type { RunTrace } from '../../domain/run/runTrace';
 import { getRunBucket } from '../../domain/workload/getRunBucket';
 import {
@@ -88,6 +89,8 @@ export interface AttemptSnapshot {
   kind?: RunKind;
   /** Set if the run started outside Backstage. */
   external?: { name: string; creator?: string };
+  /** What an outside run adds to its template. Undefined if that wasn't recorded. */
+  submission?: Submission;
   /** Who chose what it runs, and so can't approve it. */
   authors?: readonly string[];
   view: AttemptView;
@@ -253,6 +256,7 @@ function buildLiveAttempt(
     workloadUid: uid,
     kind,
     external: spec.orchestration.workflowRef,
+    ...(!kind.isLaunched && { submission: run.readSubmission() }),
     authors: live.authors,
     view: {
       ...toAttemptSummary({
@@ -316,6 +320,7 @@ function buildArchivedAttempt(
     workloadUid: record.workloadUid,
     kind: workflow && getArchivedKind(record),
     external: record.spec.orchestration.workflowRef,
+    submission: record.submission,
     authors: record.authors,
     view: {
       ...summarizeRecord(record),

@@ -12,7 +12,7 @@ export async function isWorkflowDeleted(
   if (
     !workflowRef ||
     !isFinalPhase(status.phase) ||
-    !store?.connections.get(namespace)?.showAllRuns ||
+    !store?.connections.has(namespace) ||
     store.problem ||
     store.externalWorkflows.getNamespaceProblem(namespace)
   )

@@ -31,6 +31,7 @@ import type { CallerWith } from './CallerResolver';
 import type { WorkloadSnapshot } from './WorkloadSnapshot';
 import type { LiveWorkload } from './LiveWorkloads';
 import { findSendBackProblem, computeNextValues } from './nextValues';
+import { showRunCopy } from './showRunCopy';
 import { getArchivedKind } from '../../domain/run/runKind';
 
 /** The longest value that a user can set. */
@@ -40,17 +41,22 @@ const MAX_VALUE_LENGTH = 32_768;
 export async function showParameters(
   context: CallContext,
   attempt: AttemptSnapshot,
-): Promise<Pick<AttemptView, 'parameters' | 'parametersProblem'>> {
+): Promise<
+  Pick<AttemptView, 'parameters' | 'parametersProblem' | 'copy' | 'copyProblem'>
+> {
   const values = attempt.values();
   const shown = listShownParameters(
     values,
     attempt.kind?.usesConnection === true,
   );
-  if (shown.length === 0) return {};
+  const showCopy = (mask?: TextMask) =>
+    attempt.external && showRunCopy(context.clusters, attempt, mask);
+  if (shown.length === 0) return { ...showCopy() };
   const access = await getValueAccess(context, attempt).catch(() => undefined);
   if (!access?.isPermitted)
-    return { parametersProblem: describeHiddenValues(access) };
+    return { ...showCopy(), parametersProblem: describeHiddenValues(access) };
   return {
+    ...showCopy(access.mask),
     parameters: maskRunParameters(shown, access.mask),
     ...(!values.parameters && {
       parametersProblem: attempt.files

@@ -15,6 +15,7 @@ import type { NodeScope } from '../argo/nodes/listScopes';
 import type { RunTrace } from './runTrace';
 import type { RunParameter } from './runParameters';
 import type { RunOutputs } from './readRunOutputs';
+import type { Submission } from './readSubmission';
 import type { RunKind } from './runKind';
 import { type TemplateLookup } from '../argo/templates/resolveTemplate';
 import { type Locks } from '../argo/readLocks';
@@ -86,6 +87,7 @@ export interface Run extends RunState {
   listScopes(nodeId: string): NodeScope[];
   listParameters(): RunParameter[] | undefined;
   readOutputs(): RunOutputs | undefined;
+  readSubmission(): Submission;
   readSearchTitle(): string | undefined;
   listPodsWithOutput(artifact: string): PodOutput[];
   /** Set if the run is a request, whose files the backend stores. */

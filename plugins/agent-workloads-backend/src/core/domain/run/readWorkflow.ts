@@ -28,6 +28,7 @@ import { listDeclaredParameters, type RunTrace, traceRun } from './runTrace';
 import { listRunParameters } from './runParameters';
 import { readRunOutputs } from './readRunOutputs';
 import { readSearchTitle } from './readSearchTitle';
+import { readSubmission } from './readSubmission';
 import { isFromOlderRelease, type RunKind } from './runKind';
 import type { Run, RunState } from './Run';
 import { readRunSteps } from './readRunSteps';
@@ -190,6 +191,7 @@ export function readWorkflow(
     listParameters: () =>
       request ? [] : listRunParameters(workflow, template, nodes),
     readOutputs: () => readRunOutputs(workflow, nodes, stepArtifacts.readable),
+    readSubmission: () => readSubmission(workflow),
     readSearchTitle: () => readSearchTitle(workflow),
     listPodsWithOutput: name =>
       kind.hasProposals

@@ -9,6 +9,7 @@ import type {
 import type { RunArtifact } from '../../domain/run/RunArtifact';
 import type { Phase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { RunOutputs } from '../../domain/run/readRunOutputs';
+import type { Submission } from '../../domain/run/readSubmission';
 import type { RunParameter } from '../../domain/run/runParameters';
 import type { RunTrace } from '../../domain/run/runTrace';
 import type { Search } from '../../domain/workload/parseSearch';
@@ -78,6 +79,8 @@ export interface AttemptRecord extends AttemptKey {
   trigger?: Trigger;
   /** The user who submitted an outside run, according to Argo's labels. */
   submitter?: string;
+  /** What an outside run adds to its template. Absent in old rows. */
+  submission?: Submission;
   /** Set for an outside run that only `showAllRuns` recorded. Insights leaves it out, and it is pruned early. */
   isGateless?: true;
   /** The nodes that a retry runs again, which replaces their files. The first ones have the masked end of their log. */

@@ -1,0 +1,55 @@
+import type { AttemptView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { isListedTemplate } from '../../domain/pipeline/connected/listedTemplates';
+import { copyOutsideRun } from '../../domain/workload/launch/copyOutsideRun';
+import {
+  createTemplateLookup,
+  describeUnreadableTemplates,
+  findWorkloadTemplate,
+} from '../../kube/templates';
+import type { Clusters } from '../../kube/Clusters';
+import type { TextMask } from '../masking/maskValues';
+import type { AttemptSnapshot } from './AttemptReader';
+
+/** What a launch can take over from an outside run. `mask` is undefined if the caller may not see the values. */
+export function showRunCopy(
+  clusters: Clusters,
+  { resource: { cluster, namespace }, submission, values }: AttemptSnapshot,
+  mask: TextMask | undefined,
+): Pick<AttemptView, 'copy' | 'copyProblem'> {
+  if (submission?.usesTemplate === false)
+    return {
+      copyProblem:
+        'This Workflow defines its own steps, and Backstage launches only templates',
+    };
+  const store = clusters.get(cluster);
+  const connection = store?.connections.get(namespace);
+  if (!store || !connection)
+    return { copyProblem: `The namespace ${namespace} isn't connected` };
+  const { spec, parameters } = values();
+  const ref = spec.orchestration.workflowTemplateRef;
+  if (!isListedTemplate(connection, ref))
+    return {
+      copyProblem: `The template ${ref.name} isn't offered for launch. An administrator can list it in agentWorkloads.connectedNamespaces`,
+    };
+  const unreadable = `The backend can't read the template ${ref.name}`;
+  const template = findWorkloadTemplate(store, {
+    spec: { objective: '', orchestration: { workflowTemplateRef: ref } },
+    metadata: { namespace },
+  });
+  if (!template)
+    return {
+      copyProblem:
+        describeUnreadableTemplates(store, namespace, ref) ??
+        (store.templates.hasSynced(namespace)
+          ? `The template ${ref.name} doesn't exist`
+          : `${unreadable} right now`),
+    };
+  const lookup = createTemplateLookup(store, namespace);
+  try {
+    const target = { connection, template, lookup };
+    return { copy: copyOutsideRun({ parameters, submission }, target, mask) };
+  } catch {
+    // Argo's minimal CRDs accept fields of any type, and the run's page must still open.
+    return { copyProblem: `${unreadable}. Check it with argo lint` };
+  }
+}

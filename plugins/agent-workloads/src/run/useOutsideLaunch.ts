@@ -1,0 +1,40 @@
+import {
+  ApiError,
+  type WorkloadDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { getPipelineRef } from '../shared/getPipelineRef';
+import { useLinks } from '../shared/hooks/useLinks';
+import { toPipelineQuery, usePipelines } from '../shared/hooks/usePipelines';
+import { useText } from '../shared/hooks/useText';
+import { useAttempt } from '../shared/hooks/useWorkload';
+
+/** The launch form with an outside run's values, or why the user can't launch its template. Neither while that loads. */
+export function useOutsideLaunch(
+  workload: WorkloadDetail,
+  attempt: number,
+): { link?: string; refusal?: string } {
+  const t = useText();
+  const links = useLinks();
+  const enabled = workload.external !== undefined;
+  const view = useAttempt(workload, attempt, { enabled }).data;
+  const { data, error } = usePipelines(
+    toPipelineQuery(getPipelineRef(workload)),
+    { enabled },
+  );
+  if (!enabled || !view || !(data ?? error)) return {};
+  const pipeline = data?.items.find(
+    ({ kind }) => kind === workload.pipeline.kind,
+  );
+  // After any other error, the form tries again and explains it.
+  const isHidden = data
+    ? !pipeline && data.incomplete.length === 0
+    : error instanceof ApiError && error.status === 403;
+  const problem = view.copyProblem ?? pipeline?.problems[0];
+  if (problem) return { refusal: `${problem}.` };
+  if (isHidden)
+    return {
+      refusal: t('launch.refused.here', { namespace: workload.namespace }),
+    };
+  // A retry in Argo can change the values, so the link names the attempt.
+  return { link: links.launchAgain(workload, attempt) };
+}
