@@ -250,10 +250,12 @@ class Answers {
     const schedule = query.get('schedule');
     const target = query.get('target');
     const cron = query.get('cronWorkflow');
+    const isOnlyWaiting = query.getAll('state').join() === 'Suspended';
     const found = this.#workloads.filter(
       each =>
         each.archived === archived &&
         !query.has('kubernetesId') &&
+        (!isOnlyWaiting || each.state === 'Suspended') &&
         (cron === null || each.external?.cronWorkflow === cron) &&
         (target === null || each.target === target) &&
         (schedule === null || each.name.startsWith(`${schedule}-`)) &&

@@ -9,6 +9,7 @@ import {
   anEnvironment,
   minutes,
 } from '../../dev/examples';
+import { listJobRuns } from '../../dev/jobRuns';
 import { RecordedPortal } from '../../dev/RecordedPortal';
 import { expectNoA11yProblems, renderPages } from '../__testUtils__';
 import { EntityEnvironmentCard } from './EntityEnvironmentCard';
@@ -121,6 +122,20 @@ describe('the card of an environment', () => {
 });
 
 describe('the card on an entity page', () => {
+  it("doesn't let a frequent CronWorkflow's history bury another's failure", async () => {
+    const live = listJobRuns(now).map(each => ({
+      ...each,
+      target: 'component:default/shop',
+    }));
+    const past = live.map(each => ({ ...each, archived: true }));
+    await renderPages('', {
+      workloads: [...live, ...past],
+      pages: withEntity(COMPONENT, <EntityRunsCard />),
+    });
+    expect(await screen.findByText('nightly-backup-400')).toBeVisible();
+    expect(screen.getByText(/^25 failures since/)).toBeVisible();
+  });
+
   it('shows the latest runs of a pipeline, those that wait first', async () => {
     const { container } = await renderPages('', {
       workloads,
