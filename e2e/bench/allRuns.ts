@@ -11,13 +11,15 @@ import type { Operator } from '../contract/engine/startOperator';
 import { aJobRun, getNow, LAST_STAGE } from './aJobRun';
 import { checkLimit } from './checkLimit';
 import { measureHeap, startBackend, timeInbox } from './teamBackend';
-import type { StageMessage } from './teamCluster';
+import type { FailureMessage, StageMessage } from './teamCluster';
 
 const COUNT = Number(process.env.BENCH_COUNT ?? 5_000);
 /** So many runs start at once. */
 const WAVE = 100;
 const EARLY_COUNT = Math.ceil((COUNT * 0.4) / WAVE) * WAVE;
 const GATES = 20;
+/** A day of a job that runs every minute. */
+const FAILURES = 1_440;
 const IDLE_MS = 3_000;
 const PATIENCE_MS = 180_000;
 
@@ -161,6 +163,45 @@ async function measure(
   checkLimit(getMedian(full) / getMedian(empty), 2, 'times as long');
 }
 
+/** A frequent job must not bury another one's failure, in the list or at the limit of records. */
+async function measureFirstPage(
+  { api }: Operator,
+  cluster: ChildProcess,
+): Promise<void> {
+  const fail = async (cronWorkflow: string, first: number, count: number) => {
+    const names = Array.from(
+      { length: count },
+      (_, i) => `${cronWorkflow}-${first + i}`,
+    );
+    cluster.send({ names, cronWorkflow } satisfies FailureMessage);
+    await once(cluster, 'message');
+    const query = {
+      cronWorkflow,
+      archived: true,
+      state: ['Failed' as const],
+      limit: 1,
+    };
+    const since = performance.now();
+    while ((await api.listWorkloads(query)).total < first + count) {
+      if (performance.now() - since > PATIENCE_MS)
+        throw new Error(
+          `The archive never had all failures of ${cronWorkflow}`,
+        );
+      await sleep(200);
+    }
+  };
+  await fail('nightly', 0, 1);
+  for (let first = 0; first < FAILURES; first += WAVE)
+    await fail('minutely', first, Math.min(WAVE, FAILURES - first));
+  const { items } = await api.listWorkloads({ groupCronWorkflows: true });
+  const rows = items.map(({ external }) => external?.cronWorkflow);
+  const row = rows.indexOf('nightly') + 1;
+  console.log(
+    `after ${FAILURES} failures of another job, the nightly job's failure is in row ${row}`,
+  );
+  checkLimit(row || NaN, 2, 'rows');
+}
+
 async function main(): Promise<void> {
   const folder = await mkdtemp(join(tmpdir(), 'bench-'));
   const cluster = fork(join(__dirname, 'teamCluster.ts'), [folder, '0']);
@@ -172,6 +213,7 @@ async function main(): Promise<void> {
       showAllRuns: true,
     });
     await measure(backend, cluster);
+    await measureFirstPage(backend, cluster);
   } finally {
     await backend?.stop();
     cluster.kill();

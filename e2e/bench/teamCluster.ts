@@ -5,7 +5,7 @@ import {
   openObjectStore,
   type ObjectStore,
 } from '@agent-workloads/dev-cluster/src/store';
-import { aJobRun } from './aJobRun';
+import { aJobRun, getNow, LAST_STAGE } from './aJobRun';
 import { aTeamWorkflow, NAMESPACE } from './aTeamWorkflow';
 import { serveStore } from './serveStore';
 
@@ -17,6 +17,27 @@ export interface StageMessage {
   names: string[];
   stage: number;
   startedAt: string;
+}
+
+/** Adds failed runs of a CronWorkflow. */
+export interface FailureMessage {
+  names: string[];
+  cronWorkflow: string;
+}
+
+async function addFailures(
+  store: ObjectStore,
+  { names, cronWorkflow }: FailureMessage,
+): Promise<void> {
+  for (const name of names) {
+    const run = aJobRun(name, LAST_STAGE, getNow());
+    run.metadata.labels['workflows.argoproj.io/cron-workflow'] = cronWorkflow;
+    await store.create(KINDS.Workflow, {
+      ...run,
+      status: { ...run.status, phase: 'Failed' },
+    });
+  }
+  process.send?.('added');
 }
 
 async function advance(
@@ -62,11 +83,13 @@ async function main(folder: string, count: number): Promise<void> {
       }),
     );
   if (count > 0) setInterval(change, 1000 / CHANGES_PER_SECOND);
-  process.on('message', (message: string | StageMessage) =>
-    typeof message === 'string'
-      ? store.create(KINDS.Workflow, aTeamWorkflow(message, 'atGate'))
-      : advance(store, message),
-  );
+  process.on('message', (message: string | StageMessage | FailureMessage) => {
+    if (typeof message === 'string')
+      return store.create(KINDS.Workflow, aTeamWorkflow(message, 'atGate'));
+    return 'stage' in message
+      ? advance(store, message)
+      : addFailures(store, message);
+  });
   process.on('disconnect', () => process.exit());
   process.send?.('ready');
 }
