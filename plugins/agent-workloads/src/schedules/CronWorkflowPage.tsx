@@ -169,7 +169,7 @@ function Settings({ cron }: Props) {
     ],
     [t('workload.meta.pipeline'), <PipelineLink workload={cron} />],
     [t('workload.meta.owner'), <EntityLink entityRef={cron.owner} />],
-    [t('workload.meta.where'), `${cron.cluster} / ${cron.namespace}`],
+    [t('schedule.cron.one.namespace'), `${cron.cluster} / ${cron.namespace}`],
     [t('schedule.one.created'), <RelativeTime at={cron.createdAt} />],
   ];
   return (

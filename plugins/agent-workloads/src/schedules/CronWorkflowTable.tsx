@@ -56,7 +56,7 @@ export const CronWorkflowTable = ({
     },
     {
       title: t('schedule.column.when'),
-      width: 232,
+      width: 264,
       render: ({ schedules, timeZone }) => (
         <>
           <TruncatedText

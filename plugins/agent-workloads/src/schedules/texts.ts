@@ -75,6 +75,7 @@ export const scheduleMessages = {
       excluded:
         'The namespace’s excludedRuns matches it, so only runs that reach a gate are recorded.',
       settings: 'Settings',
+      namespace: 'Namespace',
       values: 'Values',
       noValues: 'It has no parameters.',
       runsNone: 'No recorded runs.',
