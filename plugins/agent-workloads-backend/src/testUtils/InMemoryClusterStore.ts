@@ -137,7 +137,10 @@ export class InMemoryClusterStore implements ClusterStore {
   }
 
   /** Deletes an object as another client would. With finalizers, it only gets a deletionTimestamp. */
-  remove(kind: AgentWorkload['kind'] | Workflow['kind'], ref: ObjectRef): void {
+  remove(
+    kind: (AgentWorkload | Workflow | WorkflowTemplate)['kind'],
+    ref: ObjectRef,
+  ): void {
     const stored = this.#stored.get(keyOf(kind, ref));
     if (!stored) return;
     if (!stored.metadata.finalizers?.length) this.#drop(kind, stored);

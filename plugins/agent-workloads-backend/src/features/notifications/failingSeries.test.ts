@@ -130,6 +130,19 @@ async function setUp(settings: Partial<Connection> | null = {}) {
   };
 }
 
+it('names the deleted template of a run that Argo could not start', async () => {
+  const { putRun, pass, listSent } = await setUp();
+  await pass();
+  putRun('a', {
+    phase: 'Failed',
+    message: 'workflowtemplates.argoproj.io "dump" not found',
+  });
+  await pass();
+  expect(listSent()).toEqual([
+    expect.stringContaining("The WorkflowTemplate dump doesn't exist"),
+  ]);
+});
+
 describe('a blocked run', () => {
   const UNSCHEDULABLE =
     'Unschedulable: 0/3 nodes are available: 3 Insufficient cpu.';

@@ -123,9 +123,20 @@ function describeRunFailure({ run, kind, attempt }: ObservedWorkload): string {
     )}`;
   return (
     describeEndingSteps(run) ??
-    run.message ??
+    (run.message && explainMissingTemplate(run.message)) ??
     (run.shutdown ? 'The run was stopped in Argo' : 'The run failed')
   );
+}
+
+/** Argo quotes the name, which a notification would take for a value and leave out. */
+function explainMissingTemplate(message: string): string {
+  const [, cluster, name] =
+    /^(cluster)?workflowtemplates?\.argoproj\.io "([a-z0-9.-]+)" not found$/.exec(
+      message,
+    ) ?? [];
+  return name
+    ? `The ${cluster ? 'Cluster' : ''}WorkflowTemplate ${name} doesn't exist`
+    : message;
 }
 
 /** The failures that a rejection, a successful rollback or another waiting gate would hide from the run's message. */
