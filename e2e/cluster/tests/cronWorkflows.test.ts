@@ -93,6 +93,7 @@ beforeAll(async () => {
     aMinutely('forbids', waits('1h'), 'Forbid'),
     aMinutely('replaces', waits('1h'), 'Replace'),
     aMinutely('never-valid', { workflowTemplateRef: { name: 'renamed' } }),
+    aMinutely('typo', { ...waits('1s'), entrypoint: 'typo' }),
     aMinutely('invalid-later', { workflowTemplateRef: { name: 'export' } }),
   );
 });
@@ -136,7 +137,7 @@ it('says what an older role lacks, and lists the CronWorkflows once it is applie
   await applyCurrentRole();
   await until(
     'they are listed',
-    async () => (await petra.client.listCronWorkflows(place)).total === 4,
+    async () => (await petra.client.listCronWorkflows(place)).total === 5,
     WAIT_MS,
   );
 });
@@ -151,17 +152,18 @@ it('tells the owner of each CronWorkflow that has stopped working', async () => 
     `--patch=${patch}`,
   ]);
   const expected = {
-    forbids: 'skipped two scheduled times',
+    forbids: 'skipped at least two scheduled times',
     replaces: 'Two runs in a row were',
     'never-valid': "The WorkflowTemplate renamed doesn't exist",
-    'invalid-later': "Open the CronWorkflow for Argo's error",
+    typo: 'Argo has ignored its first scheduled time',
+    'invalid-later': "Open it for Argo's error",
   };
   const received = await until(
     'Petra is notified',
     async () => {
       const response = await petra.ask(`/notifications?search=${team.name}`);
       const { notifications }: Live = await response.json();
-      return notifications.length >= 4 && notifications;
+      return notifications.length >= 5 && notifications;
     },
     280_000,
   );

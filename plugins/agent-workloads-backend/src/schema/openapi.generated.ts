@@ -8021,6 +8021,10 @@ export const spec = {
                 "type": "integer",
                 "description": "The number of these runs."
               },
+              "active": {
+                "type": "integer",
+                "description": "How many of them haven't ended. Absent if all have."
+              },
               "failures": {
                 "type": "integer",
                 "description": "How many of them failed, without those that were stopped, rejected or expired."

@@ -2185,6 +2185,7 @@ components:
           required: [total, failures]
           properties:
             total: { type: integer, description: The number of these runs. }
+            active: { type: integer, description: "How many of them haven't ended. Absent if all have." }
             failures: { type: integer, description: "How many of them failed, without those that were stopped, rejected or expired." }
             failuresSince: { type: string, format: date-time, description: "When the oldest of those failures was created. The archive can have earlier ones, because a namespace keeps only a limited number of runs in the cluster." }
         argoPhase: { type: string, description: "The Argo Workflow's phase, except that it is `Suspended` at a gate, and `Error` if the Workflow was lost." }

@@ -2655,6 +2655,8 @@ export interface components {
             cronRuns?: {
                 /** @description The number of these runs. */
                 total: number;
+                /** @description How many of them haven't ended. Absent if all have. */
+                active?: number;
                 /** @description How many of them failed, without those that were stopped, rejected or expired. */
                 failures: number;
                 /**

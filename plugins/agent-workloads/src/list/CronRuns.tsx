@@ -14,7 +14,9 @@ export const CronRuns = ({ run }: { run: WorkloadSummary }) => {
   const links = useLinks();
   const { cronRuns, external } = run;
   if (!cronRuns || !external?.cronWorkflow || !isFolded(run)) return null;
-  const { total, failures, failuresSince } = cronRuns;
+  const { total, failures, failuresSince, active = 0 } = cronRuns;
+  const isActive = run.state === 'Pending' || run.state === 'Running';
+  const olderActive = active - (isActive ? 1 : 0);
   const locale = t('common.locale');
   return (
     <RowFacts
@@ -25,6 +27,9 @@ export const CronRuns = ({ run }: { run: WorkloadSummary }) => {
         >
           {t('list.cron.runs', { number: total.toLocaleString(locale) })}
         </Link>,
+        olderActive > 0 && (
+          <strong>{t('list.cron.active', { count: olderActive })}</strong>
+        ),
         // Earlier failures may have moved to the history, so the count says how far back it goes.
         failuresSince && (
           <strong>

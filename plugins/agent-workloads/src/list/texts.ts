@@ -74,6 +74,8 @@ export const listMessages = {
   externalBy: 'Started outside Backstage by {{creator}}, as reported by Argo',
   cron: {
     runs: 'Newest of {{number}} runs',
+    active_one: '{{count}} older run is still active',
+    active_other: '{{count}} older runs are still active',
     failures_one: '{{number}} failure since {{time}}',
     failures_other: '{{number}} failures since {{time}}',
   },

@@ -17,7 +17,7 @@ export const scheduleMessages = {
   },
 
   failed: 'Couldn’t load schedules',
-  search: 'Search name or objective',
+  search: 'Search',
   total_one: '{{count}} schedule',
   total_other: '{{count}} schedules',
   column: {

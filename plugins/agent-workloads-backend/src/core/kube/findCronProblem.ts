@@ -2,6 +2,10 @@ import {
   type CronWorkflow,
   findSubmissionError,
 } from '../domain/argo/cronWorkflow';
+import {
+  findBlockingRun,
+  findUnscheduledReason,
+} from '../domain/argo/missedCronTimes';
 import { findMissingTemplate } from '../domain/argo/templates/findMissingTemplate';
 import type { ClusterStore } from './ClusterStore';
 
@@ -16,8 +20,13 @@ export interface CronProblem {
  * invalid when its controller first saw it. So the backend looks for the templates itself.
  */
 export function findCronProblem(
-  { templates, connectedClusterTemplates: shared }: ClusterStore,
+  {
+    templates,
+    connectedClusterTemplates: shared,
+    externalWorkflows,
+  }: ClusterStore,
   cron: CronWorkflow,
+  now: Date,
 ): CronProblem | undefined {
   const { namespace } = cron.metadata;
   const missing = findMissingTemplate(
@@ -37,6 +46,16 @@ export function findCronProblem(
       message: `The ${missing.kind} ${missing.name} doesn't exist`,
       isFromArgo: false,
     };
-  const message = findSubmissionError(cron);
-  return message === undefined ? undefined : { message, isFromArgo: true };
+  const error = findSubmissionError(cron);
+  if (error !== undefined) return { message: error, isFromArgo: true };
+  // While the watch fails, a run that has ended still looks active.
+  const getWorkflow = (name: string) =>
+    externalWorkflows.getNamespaceProblem(namespace)
+      ? undefined
+      : externalWorkflows.get({ namespace, name });
+  const blocking = findBlockingRun(cron, getWorkflow, now);
+  const message = blocking
+    ? `It has skipped at least two scheduled times, because its run ${blocking} is still active`
+    : findUnscheduledReason(cron, now);
+  return message === undefined ? undefined : { message, isFromArgo: false };
 }

@@ -29,6 +29,7 @@ export interface LiveCron {
 export function toLiveCron(
   store: ClusterStore,
   cron: CronWorkflow,
+  now: Date,
 ): LiveCron | undefined {
   const { namespace, name } = cron.metadata;
   const connection = store.connections.get(namespace);
@@ -56,6 +57,6 @@ export function toLiveCron(
         ? 'ClusterWorkflowTemplate'
         : 'WorkflowTemplate',
     },
-    problem: findCronProblem(store, cron),
+    problem: findCronProblem(store, cron, now),
   };
 }

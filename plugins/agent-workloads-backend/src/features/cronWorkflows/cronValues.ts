@@ -69,10 +69,13 @@ export function showCronParameters(
   };
 }
 
-function listValues({ store, run }: LiveCron): {
+function listValues({ store, run, cron }: LiveCron): {
   parameters?: Parameter[];
   lacksDefaults: boolean;
 } {
+  // Otherwise, the template's defaults would pass for its values.
+  if (cron.spec.workflowSpec?.arguments && !run.spec.arguments)
+    return { lacksDefaults: false };
   const { name, clusterScope = false } = run.spec.workflowTemplateRef ?? {};
   const template =
     name &&

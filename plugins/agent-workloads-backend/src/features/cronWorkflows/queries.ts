@@ -40,12 +40,13 @@ export async function listCronWorkflows(
   query: ListCronWorkflowsQuery,
 ): Promise<CronWorkflowPage> {
   const viewer = await resolveViewer(context);
+  const now = context.clock.now();
   const rows = [...context.clusters.values()]
     .filter(({ name }) => (query.cluster ?? name) === name)
     .flatMap(store =>
       store.cronWorkflows
         .list(query.namespace)
-        .flatMap(cron => toLiveCron(store, cron) ?? []),
+        .flatMap(cron => toLiveCron(store, cron, now) ?? []),
     )
     .filter(
       live => matches(live, query) && viewer.readable.includes(live.resource),
@@ -74,7 +75,7 @@ export async function getCronWorkflow(
   const store = getClusterOrThrow(context.clusters, ref.cluster);
   const viewer = await resolveViewer(context);
   const cron = store.cronWorkflows.get(ref);
-  const live = cron && toLiveCron(store, cron);
+  const live = cron && toLiveCron(store, cron, context.clock.now());
   if (!live || !viewer.readable.includes(live.resource)) {
     const [gap] = findCronGaps(context.clusters, ref, viewer);
     throw gap

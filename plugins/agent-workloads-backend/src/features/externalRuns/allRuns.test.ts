@@ -421,6 +421,18 @@ it('gives each CronWorkflow one row, although a frequent one exceeds the limit o
   );
 });
 
+it('says that an older run is still active behind a newer success', async () => {
+  const { run, start, settle } = await setUp();
+  await start();
+  for (const phase of ['Running', 'Succeeded'] as const) {
+    await run(phase.toLowerCase(), phase);
+    await settle();
+  }
+  expect((await get('/workloads?groupCronWorkflows=true')).items).toMatchObject(
+    [{ state: 'Completed', cronRuns: { total: 2, active: 1 } }],
+  );
+});
+
 it('records queued and paused runs, and names the holder only to those who may read it', async () => {
   const { run, start, settle } = await setUp();
   await start();

@@ -1,10 +1,12 @@
 import {
+  findCronProblem,
   getNamespaceState,
+  isCronEnabled,
   isShownCronWorkflow,
   toKubeTimestamp,
   type ClusterStore,
+  type CronWorkflow,
 } from '../../core';
-import { findCronFailure } from './findCronFailure';
 import type { NotifierContext } from './NotifierContext';
 import { getCronSeriesKey } from './seriesKeys';
 
@@ -30,8 +32,8 @@ export class CronWorkflowTracker {
       const { namespace, name } = cron.metadata;
       const connection = store.connections.get(namespace);
       if (!connection || !isShownCronWorkflow(cron, connection)) continue;
-      const problem = findCronFailure(store, cron, now);
-      if (problem === undefined || !isCurrent(store, namespace)) continue;
+      const problem = describeFailure(store, cron, now);
+      if (problem === undefined) continue;
       const series = getCronSeriesKey(name, connection);
       const key = `${namespace}/${series}`;
       const before = this.#findings.get(key);
@@ -56,12 +58,19 @@ export class CronWorkflowTracker {
   }
 }
 
-/** While a watch fails, a run that has ended still looks active. */
-function isCurrent(store: ClusterStore, namespace: string): boolean {
-  return (
+/** The recipients' permissions are unknown, so this leaves out Argo's text. */
+function describeFailure(
+  store: ClusterStore,
+  cron: CronWorkflow,
+  now: Date,
+): string | undefined {
+  const { namespace } = cron.metadata;
+  const problem = isCronEnabled(cron) && findCronProblem(store, cron, now);
+  const isCurrent = () =>
     getNamespaceState(store, namespace) === 'synced' &&
-    [store.cronWorkflows, store.externalWorkflows].every(
-      cache => !cache.getNamespaceProblem(namespace),
-    )
-  );
+    !store.cronWorkflows.getNamespaceProblem(namespace);
+  if (!problem || !isCurrent()) return undefined;
+  return `The CronWorkflow can't start runs. ${
+    problem.isFromArgo ? "Open it for Argo's error" : problem.message
+  }`;
 }

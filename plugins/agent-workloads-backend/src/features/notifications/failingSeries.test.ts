@@ -90,10 +90,10 @@ async function setUp(settings: Partial<Connection> | null = {}) {
       send.mock.calls.map(
         ([{ payload }]) => `${payload.title}. ${payload.description}`,
       ),
-    putCron: (spec: object, status: object = {}) =>
+    putCron: (spec: object, status: object = {}, generation = 2) =>
       store.put({
         kind: 'CronWorkflow',
-        metadata: toMetadata('backup'),
+        metadata: { ...toMetadata('backup'), generation },
         spec: { schedules: ['*/10 * * * *'], workflowSpec: SPEC, ...spec },
         status,
       } as never),
@@ -260,7 +260,7 @@ it.each([
     expect(listSent()).toEqual(
       Array(count).fill(
         expect.stringContaining(
-          'skipped two scheduled times, because its run a is still active',
+          'skipped at least two scheduled times, because its run a is still active',
         ),
       ),
     );
@@ -295,7 +295,7 @@ describe("a CronWorkflow that Argo can't submit", () => {
     putRun('next', { phase: 'Succeeded' });
     await pass();
     expect(listSent()).toEqual([
-      "Failing: backup in demo. Argo can't submit its runs. Open the CronWorkflow for Argo's error. Further failures aren't reported until a run has succeeded.",
+      "Failing: backup in demo. The CronWorkflow can't start runs. Open it for Argo's error. Further failures aren't reported until a run has succeeded.",
       'Recovered: backup in demo. Its last run succeeded.',
     ]);
   });
@@ -359,6 +359,17 @@ describe("a CronWorkflow that Argo can't submit", () => {
       );
     },
   );
+
+  it.each([
+    ['has ignored its first scheduled time', {}, 1],
+    ["time zone doesn't exist", { timezone: 'Europe/Berln' }, 2],
+  ])('is noticed if Argo only logs it: %s', async (text, spec, generation) => {
+    const { putCron, pass, listSent } = await setUp();
+    putCron(spec, {}, generation);
+    await pass(11);
+    await pass();
+    expect(listSent()).toEqual([expect.stringContaining(text)]);
+  });
 
   it('is left out by excludedRuns', async () => {
     const { putCron, pass, listSent } = await setUp({

@@ -45,7 +45,7 @@ async function assessEnd(
     computeStanding({ ...run.status, phase: run.phase }).state === 'Completed'
   )
     // It may have started before its CronWorkflow broke.
-    return cron && findCronProblem(store, cron)
+    return cron && findCronProblem(store, cron, context.options.clock.now())
       ? undefined
       : { isFailing: false };
   if (run.requester) return undefined;

@@ -6,7 +6,7 @@ import { createRunMask } from './createRunMask';
 
 const MASK = '***';
 const HIDDEN_DEFAULT =
-  "Leave it empty to use the template's default, which isn't shown.";
+  "The template's default isn't shown. Unless a value is required, leave the field empty to use it.";
 /** Looks like a secret, but has no known format. */
 const PROBE = 'x7Qm2Zk9Lw4Rt8Vb';
 

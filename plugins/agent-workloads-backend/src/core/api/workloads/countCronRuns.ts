@@ -38,6 +38,8 @@ function addRun(
   { state, standing, createdAt }: WorkloadSnapshot,
 ): void {
   counts.total += 1;
+  if (state === 'Pending' || state === 'Running')
+    counts.active = (counts.active ?? 0) + 1;
   if ((standing ?? state) !== 'Failed') return;
   counts.failures += 1;
   // A CronWorkflow's failures leave the cluster oldest first, so the count is complete from this time on.
