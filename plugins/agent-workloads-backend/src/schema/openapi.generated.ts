@@ -8438,6 +8438,10 @@ export const spec = {
                 "type": "string",
                 "description": "The comment with which an approver sent the previous attempt back to the agent."
               },
+              "usualDurationSeconds": {
+                "type": "integer",
+                "description": "The median time from creation to completion, including waits at gates, among the pipeline's last 30 other runs. It counts those that completed in their first attempt and that the caller may read. Absent with fewer than three."
+              },
               "nextAttempt": {
                 "type": "integer",
                 "description": "The number of the attempt that is about to start, because the run was sent back or somebody chose to run it again."
@@ -14188,6 +14192,40 @@ export const spec = {
           },
           "suspend": {
             "$ref": "#/components/schemas/SuspendDetails"
+          },
+          "pod": {
+            "type": "object",
+            "description": "The pod of the step's last try. Absent if the step has none, and if a version up to 0.6.0 archived the attempt.",
+            "required": [
+              "name",
+              "containers"
+            ],
+            "properties": {
+              "name": {
+                "type": "string",
+                "description": "The pod's name. Argo may have deleted the pod."
+              },
+              "containers": {
+                "type": "array",
+                "description": "The containers that the step's template and Argo give the pod, starting with the step's own. Those that an admission webhook injects aren't listed. Empty if the template is unknown.",
+                "items": {
+                  "type": "object",
+                  "required": [
+                    "name"
+                  ],
+                  "properties": {
+                    "name": {
+                      "type": "string",
+                      "description": "The container's name, which the log's route takes as `container`."
+                    },
+                    "image": {
+                      "type": "string",
+                      "description": "The container's image. In a connected namespace, it is masked without the permission `agentworkload.artifact.read`. Absent for Argo's own containers."
+                    }
+                  }
+                }
+              }
+            }
           },
           "exitCode": {
             "type": "string",

@@ -2307,6 +2307,7 @@ components:
             attempts: { type: array, description: "The workload's attempts, newest first. Empty if you requested an earlier attempt.", items: { $ref: '#/components/schemas/AttemptSummary' } }
             gateHistory: { type: array, description: 'All gates that have opened in this attempt, including waiting ones, newest first.', items: { $ref: '#/components/schemas/Gate' } }
             feedback: { type: string, description: The comment with which an approver sent the previous attempt back to the agent. }
+            usualDurationSeconds: { type: integer, description: "The median time from creation to completion, including waits at gates, among the pipeline's last 30 other runs. It counts those that completed in their first attempt and that the caller may read. Absent with fewer than three." }
             nextAttempt: { type: integer, description: 'The number of the attempt that is about to start, because the run was sent back or somebody chose to run it again.' }
             usage: { $ref: '#/components/schemas/ModelUsage' }
             warnings: { type: array, items: { type: string }, description: 'Possible problems with the gates and approvers, such as an unknown approver. Returned only by a launch, and by `runSchedule`.' }
@@ -3948,6 +3949,21 @@ components:
         outputs: { type: array, description: 'The output parameters that the step produced. Values are truncated to 4,096 characters.', items: { $ref: '#/components/schemas/Parameter' } }
         blocked: { $ref: '#/components/schemas/Blocked' }
         suspend: { $ref: '#/components/schemas/SuspendDetails' }
+        pod:
+          type: object
+          description: "The pod of the step's last try. Absent if the step has none, and if a version up to 0.6.0 archived the attempt."
+          required: [name, containers]
+          properties:
+            name: { type: string, description: "The pod's name. Argo may have deleted the pod." }
+            containers:
+              type: array
+              description: "The containers that the step's template and Argo give the pod, starting with the step's own. Those that an admission webhook injects aren't listed. Empty if the template is unknown."
+              items:
+                type: object
+                required: [name]
+                properties:
+                  name: { type: string, description: "The container's name, which the log's route takes as `container`." }
+                  image: { type: string, description: "The container's image. In a connected namespace, it is masked without the permission `agentworkload.artifact.read`. Absent for Argo's own containers." }
         exitCode: { type: string, description: "The exit code of the step's main container, once it has ended." }
         attempts: { type: integer, description: How many times Argo has tried the step within this run. Absent unless Argo may retry the step. }
         tries: { type: array, description: 'The tries of a step that Argo may retry, oldest first.', items: { $ref: '#/components/schemas/Try' } }

@@ -2835,6 +2835,8 @@ export interface components {
             gateHistory: components["schemas"]["Gate"][];
             /** @description The comment with which an approver sent the previous attempt back to the agent. */
             feedback?: string;
+            /** @description The median time from creation to completion, including waits at gates, among the pipeline's last 30 other runs. It counts those that completed in their first attempt and that the caller may read. Absent with fewer than three. */
+            usualDurationSeconds?: number;
             /** @description The number of the attempt that is about to start, because the run was sent back or somebody chose to run it again. */
             nextAttempt?: number;
             usage?: components["schemas"]["ModelUsage"];
@@ -5054,6 +5056,18 @@ export interface components {
             outputs?: components["schemas"]["Parameter"][];
             blocked?: components["schemas"]["Blocked"];
             suspend?: components["schemas"]["SuspendDetails"];
+            /** @description The pod of the step's last try. Absent if the step has none, and if a version up to 0.6.0 archived the attempt. */
+            pod?: {
+                /** @description The pod's name. Argo may have deleted the pod. */
+                name: string;
+                /** @description The containers that the step's template and Argo give the pod, starting with the step's own. Those that an admission webhook injects aren't listed. Empty if the template is unknown. */
+                containers: {
+                    /** @description The container's name, which the log's route takes as `container`. */
+                    name: string;
+                    /** @description The container's image. In a connected namespace, it is masked without the permission `agentworkload.artifact.read`. Absent for Argo's own containers. */
+                    image?: string;
+                }[];
+            };
             /** @description The exit code of the step's main container, once it has ended. */
             exitCode?: string;
             /** @description How many times Argo has tried the step within this run. Absent unless Argo may retry the step. */

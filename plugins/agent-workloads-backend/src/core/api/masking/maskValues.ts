@@ -54,9 +54,26 @@ export function maskNodeValues(node: NodeView, mask: TextMask): NodeView {
     // A gate's outputs are the approvers' answers.
     outputs: maskAll(node.outputs, !node.suspend?.isGate),
     tries: node.tries?.map(each => maskMessage(each, mask)),
+    pod: mapImages(node, mask),
     blocked: node.blocked && maskMessage(node.blocked, mask),
     suspend: node.suspend && maskSuspend(node.suspend, mask),
   };
+}
+
+/** An image can have the value of a parameter. */
+export function mapImages(
+  { pod }: NodeView,
+  replace: (image: string) => string,
+): NodeView['pod'] {
+  return (
+    pod && {
+      ...pod,
+      containers: pod.containers.map(({ name, image }) => ({
+        name,
+        image: image && replace(image),
+      })),
+    }
+  );
 }
 
 function maskMessage<T extends { message?: string }>(

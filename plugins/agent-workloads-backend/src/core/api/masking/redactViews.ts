@@ -9,6 +9,7 @@ import {
   type Disclosure,
 } from '../../domain/run/masking/redactText';
 import { describeHidden, redactMessage } from './disclosure';
+import { mapImages } from './maskValues';
 
 // Each function leaves out of a view what `getDisclosure` doesn't allow.
 
@@ -68,6 +69,7 @@ export function redactNode(node: NodeView, disclosure: Disclosure): NodeView {
     displayName: redactName(node.displayName, disclosure),
     inputs: undefined,
     outputs: undefined,
+    pod: mapImages(node, () => hidden),
     blocked: blocked && { message: hidden },
     // Argo fills parameters into the description of a Workflow.
     suspend: suspend && {

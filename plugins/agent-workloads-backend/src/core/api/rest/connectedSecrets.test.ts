@@ -75,7 +75,13 @@ const aDeployment = (password: string, given = {}) =>
             ],
           },
         },
-        { name: 'step', container: { image: 'busybox' } },
+        {
+          name: 'step',
+          container: {
+            image:
+              '{{workflow.parameters.customer}}:{{workflow.parameters.gh-token}}',
+          },
+        },
         { name: 'gate', suspend: {}, ...QUESTION },
       ],
     },

@@ -93,7 +93,7 @@ afterEach(() => api.stop());
 
 it('blames the same step in the message and the attempt, also from the archive', async () => {
   const { message } = await get();
-  expect(message).toMatch(/^Step dump\(0:db\/\*\*\*\): exit code 1\. /);
+  expect(message).toMatch(/^dump: 1 of 1 failed\. /);
   const failures = [
     { effect: 'EndedRun', nodeIds: ['dump'], loop: { name: 'dump', total: 1 } },
     { effect: 'Tolerated', nodeIds: ['lint'] },
@@ -104,6 +104,29 @@ it('blames the same step in the message and the attempt, also from the archive',
 
   api.store.workflows.receive(api.store.workflows.list()[0] as Workflow, true);
   expect(await get('/attempts/1')).toMatchObject({ archived: true, failures });
+});
+
+it('says how long the pipeline usually takes, once three other runs have completed', async () => {
+  const own = await api.history.findByName({ ...KEY, cluster: 'embedded' });
+  if (!own) throw new Error('The run is not in the archive');
+  const archive = (minutes: number, change: Partial<typeof own> = {}) =>
+    api.history.upsert({
+      ...own,
+      name: `run-${minutes}`,
+      workloadUid: `uid-${minutes}`,
+      phase: 'Completed',
+      createdAt: '2026-11-22T12:00:00Z',
+      finishedAt: `2026-11-22T12:${minutes}:00Z`,
+      ...change,
+    });
+  await archive(10);
+  await archive(50);
+  await archive(11, { phase: 'Failed' });
+  await archive(12, { attempt: 2 });
+  await archive(13, { namespace: 'other' });
+  expect(await get()).not.toHaveProperty('usualDurationSeconds');
+  await archive(20);
+  expect((await get()).usualDurationSeconds).toBe(20 * 60);
 });
 
 it('warns that another run may have replaced a file with a fixed key', async () => {

@@ -31,6 +31,7 @@ import {
   type CallerWith,
 } from './CallerResolver';
 import { collectFilterValues } from './collectFilterValues';
+import { findUsualDuration } from './findUsualDuration';
 import { isWorkflowDeleted } from './isWorkflowDeleted';
 import type { LaunchedWorkload } from './launchWorkload';
 import { listRowValues } from './listRowValues';
@@ -175,6 +176,7 @@ export async function getWorkload(
     finishedAt: status.finishedAt,
   });
   const usage = await context.usage.get(uid, attempt);
+  const usualDurationSeconds = await findUsualDuration(history, newest, caller);
   const currentRecord = archived.find(record => record.attempt === attempt);
   const snapshot =
     found.kind === 'live'
@@ -187,6 +189,7 @@ export async function getWorkload(
   const detail = await withApproverProblems(context, snapshot, {
     ...toWorkloadDetail(snapshot, attempts, buildViewContext(context, caller)),
     ...(usage && { usage }),
+    ...(usualDurationSeconds !== undefined && { usualDurationSeconds }),
     ...(found.kind === 'live' && {
       controls: {
         ...buildRunControls(found.live, caller, currentRecord?.spec),

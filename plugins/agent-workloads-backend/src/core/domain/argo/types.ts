@@ -47,6 +47,8 @@ export interface ArgoInputsOutputs {
 }
 
 export interface ArgoNode {
+  /** A step whose result came from the cache has no pod. */
+  memoizationStatus?: { hit?: boolean };
   id: string;
   name: string;
   displayName: string;

@@ -13,9 +13,13 @@ export function addStepTitles(
   workflow: Workflow,
   nodes: Readonly<Record<string, ArgoNode>>,
 ): NodeView[] {
-  const titles = views.map(({ id, title }) => {
-    const node = nodes[id];
-    return node ? readStepTitle(findNodeTemplate(workflow, node)) : title;
+  const titles = views.map(view => {
+    const node = nodes[view.id];
+    if (!node) return view.title;
+    return (
+      readStepTitle(findNodeTemplate(workflow, node)) ??
+      (isExitHandler(view) ? formatExitHandler(view) : undefined)
+    );
   });
   const counts = count(titles);
   const nameCounts = count(views.map(({ displayName }) => displayName));
@@ -37,6 +41,15 @@ export function addStepTitles(
       title: isShared ? `${title}: ${view.displayName}` : title,
     };
   });
+}
+
+/** True for an exit handler that is a single step, which Argo names after its Workflow or task. */
+export function isExitHandler({ displayName, type }: NodeView): boolean {
+  return type !== 'Suspend' && displayName.endsWith('.onExit');
+}
+
+export function formatExitHandler({ templateName = '' }: NodeView): string {
+  return `Exit handler ${templateName}`.trim();
 }
 
 function count<T>(items: readonly T[]): Map<T, number> {

@@ -238,8 +238,17 @@ function describeStepFailure(rawMessage: string): string {
     describePodRejection(message) ??
     describeMissingOutput(message) ??
     errorCause(message) ??
-    message.replace(/^main: Error \(exit code \d+\): /, '')
+    describeExitCode(message) ??
+    message.replace(/^main: (?:Error \(exit code \d+\): |(?=OOMKilled))/, '')
   );
+}
+
+/** Argo's message for a container that failed without saying why. */
+function describeExitCode(message: string): string | undefined {
+  const [, container = 'main', code] =
+    /^(?:([-\w]+): )?Error \(exit code (\d+)\)$/.exec(message) ?? [];
+  const place = container === 'main' ? '' : ` in container ${container}`;
+  return code && `Exit code ${code}${place}`;
 }
 
 const POD_REJECTED_PATTERN =

@@ -203,7 +203,7 @@ it.each<[string, Row[], string[], ...ArgoTemplate[]]>([
 const items = (phases: string[]) =>
   phases.map((phase, i): Row => [`[1].index(${i}:t.${i})`, `Pod ${phase}`]);
 
-it('names the failed items of a loop, and only counts a tolerated step', () => {
+it('counts the failed items of a loop, and a tolerated step', () => {
   const run = read([
     ['', 'Steps Failed'],
     ['[0]', 'StepGroup Succeeded'],
@@ -212,7 +212,7 @@ it('names the failed items of a loop, and only counts a tolerated step', () => {
     ...items(['Failed', 'Succeeded', 'Failed']),
   ]);
   expect(describeEndingSteps(run)).toBe(
-    `Step index(2:t.2): ${EXIT}. In index, 2 of 3 failed: index(2:t.2) and index(0:t.0). 1 other step failed without ending the run`,
+    'index: 2 of 3 failed. 1 other step failed without ending the run',
   );
 });
 
@@ -240,9 +240,7 @@ it('tells steps of one name apart, and counts the items that never reached them'
     ['.region(1:us).deploy', 'Pod Succeeded'],
     ['.region(2:ap).skip', 'Pod Succeeded'],
   ]);
-  expect(describeEndingSteps(run)).toBe(
-    `Step region(0:eu) / deploy: ${EXIT}. In region / deploy, 1 of 3 failed`,
-  );
+  expect(describeEndingSteps(run)).toBe('region / deploy: 1 of 3 failed');
 });
 
 it('counts a step once, however often it was tried', () => {

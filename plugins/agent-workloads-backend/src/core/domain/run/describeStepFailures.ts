@@ -1,11 +1,16 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { formatStepNames } from '../formatStepNames';
 import { formatNodeTitle } from '../argo/nodes/formatNodeTitle';
+import { formatExitHandler, isExitHandler } from './addStepTitles';
 import { listStepFailures, type StepFailure } from './listStepFailures';
 import type { Run } from './Run';
 
 /** Items can be whole objects. A longer list would fill a phone's screen, and the page below it names them too. */
 const MAX_NAMES_LENGTH = 200;
+
+/** A step's message that quotes nothing. */
+const EXIT_CODE =
+  /^Exit code (\d{1,3}(?: in container [-\w]+)?(?: \(tried \d+ times\))?)$/;
 
 type FailedRun = Pick<Run, 'name' | 'graph' | 'endedBy'>;
 
@@ -23,8 +28,12 @@ export function describeEndingSteps(run: FailedRun): string | undefined {
   const tolerated = failures.flatMap(({ effect, nodeIds }) =>
     effect === 'Tolerated' ? nodeIds : [],
   ).length;
-  const sentences = [
-    ...ending.flatMap(failure => describeLoop(failure, formatName, lastId)),
+  const first = ending.find(({ nodeIds }) => nodeIds.includes(last.id));
+  return joinSentences([
+    first?.loop
+      ? `${first.loop.name}: ${first.nodeIds.length} of ${first.loop.total} failed`
+      : describeStep(last, formatName(last.id)),
+    ...ending.map(failure => failure !== first && countFailedItems(failure)),
     others.length > 0 &&
       `${others.length === 1 ? 'Step' : 'Steps'} ${formatStepNames(
         others.map(formatName),
@@ -33,11 +42,15 @@ export function describeEndingSteps(run: FailedRun): string | undefined {
       `${tolerated} other ${
         tolerated === 1 ? 'step' : 'steps'
       } failed without ending the run`,
-  ];
-  return joinSentences([
-    `Step ${formatName(last.id)}: ${last.message ?? last.phase}`,
-    ...sentences,
   ]);
+}
+
+/** `redactText` finds a quoted log by the words before the step's name, so only a message without one can omit them. */
+function describeStep(step: NodeView, name: string): string {
+  if (!step.message) return `${name} failed`;
+  const [, code] = EXIT_CODE.exec(step.message) ?? [];
+  if (code) return `${name} failed with exit code ${code}`;
+  return `${isExitHandler(step) ? '' : 'Step '}${name}: ${step.message}`;
 }
 
 /** Names the failed steps of a run that completed anyway. Undefined if it has none. */
@@ -49,7 +62,7 @@ export function describeToleratedSteps(run: FailedRun): string | undefined {
   const formatName = createNameFormatter(run);
   const steps = tolerated.flatMap(({ loop, nodeIds }) => (loop ? [] : nodeIds));
   return joinSentences([
-    ...tolerated.flatMap(failure => describeLoop(failure, formatName)),
+    ...tolerated.map(failure => describeLoop(failure, formatName)),
     steps.length > 0 &&
       `${steps.length === 1 ? 'Step' : 'Steps'} ${formatStepNames(
         steps.map(formatName),
@@ -57,19 +70,21 @@ export function describeToleratedSteps(run: FailedRun): string | undefined {
   ]);
 }
 
+function countFailedItems({ loop, nodeIds }: StepFailure): string | false {
+  return (
+    loop !== undefined &&
+    `In ${loop.name}, ${nodeIds.length} of ${loop.total} failed`
+  );
+}
+
 function describeLoop(
-  { loop, nodeIds }: StepFailure,
+  failure: StepFailure,
   formatName: (id: string) => string,
-  /** A step that the message has named already. */
-  namedId?: string,
-): string[] {
-  if (!loop) return [];
-  const count = `In ${loop.name}, ${nodeIds.length} of ${loop.total} failed`;
-  const names = formatStepNames(nodeIds.map(formatName));
-  const isNamed = nodeIds.every(id => id === namedId);
-  return [
-    isNamed || names.length > MAX_NAMES_LENGTH ? count : `${count}: ${names}`,
-  ];
+): string | false {
+  const count = countFailedItems(failure);
+  if (!count) return false;
+  const names = formatStepNames(failure.nodeIds.map(formatName));
+  return names.length > MAX_NAMES_LENGTH ? count : `${count}: ${names}`;
 }
 
 /** Steps that share a name get their groups. An entrypoint that is a single step is named after its template. */
@@ -81,7 +96,10 @@ function createNameFormatter(run: FailedRun): (id: string) => string {
     counts.set(step.displayName, (counts.get(step.displayName) ?? 0) + 1);
   }
   return id => {
-    const { name = id, displayName = id, templateName } = steps.get(id) ?? {};
+    const step = steps.get(id);
+    if (!step) return id;
+    const { name, displayName, templateName } = step;
+    if (isExitHandler(step)) return formatExitHandler(step);
     if (name === run.name) return templateName ?? displayName;
     if (counts.get(displayName) === 1) return displayName;
     // The mask would miss a secret in an item that is cut.

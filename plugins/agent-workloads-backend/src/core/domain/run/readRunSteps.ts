@@ -1,6 +1,7 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ArgoNode, Workflow } from '../argo/types';
 import type { PlannedStep } from '../pipeline/plannedSteps';
+import { addStepPods } from './addStepPods';
 import { addStepTitles } from './addStepTitles';
 import { buildStepGraph } from './buildStepGraph';
 import { correctStepGraph } from './correctStepGraph';
@@ -35,7 +36,8 @@ export function readRunSteps(
     ...options,
     linksExitHandler: !kind.hasFixedSteps,
   });
-  const graph = addStepTitles(linkedSteps, workflow, nodes).map(step => {
+  const titledSteps = addStepTitles(linkedSteps, workflow, nodes);
+  const graph = addStepPods(titledSteps, workflow, nodes).map(step => {
     const suspend = suspends.get(step.id);
     return suspend ? { ...step, suspend } : step;
   });

@@ -63,7 +63,7 @@ describe('runs recorded from Argo', () => {
   it('say why a step is tried again', () => {
     const { graph } = read(recorded(retriedRunning));
     expect(describeRetriedStep(graph)).toBe(
-      'Step s failed once and is tried again: main: Error (exit code 3)',
+      'Step s failed once and is tried again: Exit code 3',
     );
     expect(
       describeRetriedStep(read(recorded(succeeded)).graph),

@@ -291,6 +291,30 @@ export class DatabaseHistory {
     }));
   }
 
+  /** The times of those among a pipeline's last `limit` runs that completed in their first attempt, and match the filter. */
+  async listCompletionTimes(
+    scope: Pick<RunResult, 'cluster' | 'namespace' | 'pipeline'>,
+    options: { limit: number; exceptUid: string; filter?: HistoryFilter },
+  ): Promise<Array<{ createdAt: string; finishedAt: string }>> {
+    // The limit comes before the filters, so that a pipeline that always fails costs no more.
+    const last = this.#db(TABLE)
+      .select('cluster', 'namespace', 'pipeline', 'name', 'owner', 'requester')
+      .select('target', 'phase', 'standing', 'attempt')
+      .select('created_at', 'finished_at')
+      .where({ ...scope, newest: true })
+      .whereNot({ workload_uid: options.exceptUid })
+      .orderBy('created_at', 'desc')
+      .orderBy('workload_uid', 'desc')
+      .limit(options.limit);
+    const completed = this.#db
+      .select({ createdAt: 'created_at', finishedAt: 'finished_at' })
+      .from(last.as('runs'))
+      .where({ phase: 'Completed', attempt: 1 })
+      .whereNotNull('finished_at');
+    if (options.filter) applyFilter(completed, options.filter);
+    return await completed;
+  }
+
   /** The distinct scopes of everything that `list` would find, at most `limit`. */
   async listRunScopes({
     filter,

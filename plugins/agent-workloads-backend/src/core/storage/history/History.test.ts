@@ -55,6 +55,27 @@ function describeHistory(open: () => Promise<History>) {
     expect(await history.get({ ...key, attempt: 2 })).toBeUndefined();
   });
 
+  it('finds completion times only among the last runs, and only those that match', async () => {
+    const times = (day: number) => ({
+      createdAt: `2026-11-0${day}T12:00:00Z`,
+      finishedAt: `2026-11-0${day}T12:15:00Z`,
+    });
+    for (const day of [1, 2, 3, 4])
+      await history.upsert(
+        aRecord({ workloadUid: `w${day}`, name: `run-${day}`, ...times(day) }),
+      );
+    const { cluster, namespace, pipeline } = aRecord();
+    const filter: HistoryFilter = {
+      not: { column: 'name', values: ['run-3'] },
+    };
+    expect(
+      await history.listCompletionTimes(
+        { cluster, namespace, pipeline: pipeline.name },
+        { limit: 2, exceptUid: 'w4', filter },
+      ),
+    ).toEqual([times(2)]);
+  });
+
   it('replaces an attempt, and never an end by something earlier', async () => {
     await history.upsert(aRecord({ phase: 'Running', ended: false }));
     await history.upsert(aRecord());

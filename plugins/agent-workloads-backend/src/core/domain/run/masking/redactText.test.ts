@@ -11,6 +11,8 @@ it.each([
     'Step pay failed once and is tried again: …',
   ],
   ['main: Error (exit code 1): 4711', 'main: Error (exit code 1): …'],
+  ['Exit handler bye: 4711', 'Exit handler bye: …'],
+  ['Exit handler: 4711', 'Exit handler: …'],
   ['The step failed: 4711', 'The step failed: …'],
   ['Step pay can’t start: No such image', undefined],
   ['The gate was rejected by user:default/ada: Too early', undefined],
@@ -26,6 +28,9 @@ it.each([
   ],
   ["when ''4711' == 'eu'' evaluated false", 'when: …'],
   ['Waiting for shop/Mutex/pay-4711 lock. Lock status: 0/1', 'Waiting for: …'],
+  ['eu / pay: 2 of 12 failed', undefined],
+  ['pay: 2 of 12 failed. Step undo: 4711', 'pay: 2 of 12 failed. Step undo: …'],
+  ['Step pay: 4711 of 4712 failed', 'Step pay: …'],
   ['"4711" is invalid', '…'],
   ["Gate ok can't be approved, because it's too late", undefined],
 ])('hides the values in %j', (text, shown = text) => {

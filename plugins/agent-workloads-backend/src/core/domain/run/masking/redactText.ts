@@ -11,7 +11,10 @@ const QUOTED_VALUE =
   /: |(?:^| )(?=['"])| (?=\S+\/(?:Mutex|ConfigMap|Database)\/)/;
 /** A step's message can be the end of its log. Argo puts that after the exit code, and our messages after the step. */
 const QUOTED_LOG =
-  /^.*?(?:\bStep (?:(?!: ).)+(?<! can’t start)|\(exit code -?\d+\)|^The (?:step|run) failed)(?=: )/s;
+  /^.*?(?:\b(?:Step |Exit handler(?= |: ))(?:(?!: ).)*(?<! can’t start)|\(exit code -?\d+\)|^The (?:step|run) failed)(?=: )/s;
+
+/** How the message of a failed loop starts. It has a colon, but quotes nothing. */
+const FAILED_ITEMS = /^[-\w]+(?: \/ [-\w]+)*: \d+ of \d+ failed(?=\. |$)/;
 
 /** Hides the items of loops in the name of a step or gate. */
 export function redactName(name: string, { values }: Disclosure): string {
@@ -28,10 +31,11 @@ export function redactText(
   hint: string,
 ): string {
   if (disclosure.values && disclosure.logs) return message;
-  const text = redactName(message, disclosure);
+  const [count = ''] = FAILED_ITEMS.exec(message) ?? [];
+  const text = redactName(message.slice(count.length), disclosure);
   const end = disclosure.values
     ? QUOTED_LOG.exec(text)?.[0].length
     : QUOTED_VALUE.exec(text)?.index;
-  if (end === undefined) return text;
-  return end === 0 ? hint : `${text.slice(0, end)}: ${hint}`;
+  if (end === undefined) return `${count}${text}`;
+  return end === 0 ? hint : `${count}${text.slice(0, end)}: ${hint}`;
 }

@@ -1,0 +1,102 @@
+import { aWorkflow } from '../../../testUtils';
+import type { ArgoNode, ArgoTemplate, Workflow } from '../argo/types';
+import { describeEndingSteps } from './describeStepFailures';
+import { readWorkflow } from './readWorkflow';
+import { RUN_KINDS } from './runKind';
+
+/** A run whose exit handler `bye` has failed. */
+function read(template: Partial<ArgoTemplate>, node: Partial<ArgoNode> = {}) {
+  const base = aWorkflow();
+  const aNode = (id: string, name: string, templateName: string): ArgoNode => ({
+    id,
+    name,
+    displayName: name,
+    templateName,
+    type: 'Pod',
+    phase: 'Succeeded',
+  });
+  const workflow: Workflow = {
+    ...base,
+    metadata: { ...base.metadata, name: 'job' },
+    spec: {
+      entrypoint: 'main',
+      onExit: 'bye',
+      arguments: { parameters: [{ name: 'tag', value: '17' }] },
+      templates: [
+        { name: 'main', container: { image: 'busybox' } },
+        { name: 'bye', ...template },
+      ],
+    },
+    status: {
+      phase: 'Failed',
+      nodes: {
+        job: aNode('job', 'job', 'main'),
+        'job-42': {
+          ...aNode('job-42', 'job.onExit', 'bye'),
+          phase: 'Failed',
+          inputs: { parameters: [{ name: 'tool', value: 'psql' }] },
+          ...node,
+        },
+      },
+    },
+  };
+  const run = readWorkflow(workflow, { kind: RUN_KINDS.connected, prefix: '' });
+  return { run, step: run.graph.find(({ id }) => id === 'job-42') };
+}
+
+const INIT = { name: 'init' };
+const WAIT = { name: 'wait' };
+
+it.each<[string, Partial<ArgoTemplate>, object[]]>([
+  [
+    'a script with a sidecar and an init container',
+    {
+      script: {
+        image: '{{inputs.parameters.tool}}:{{ workflow.parameters.tag }}',
+      },
+      sidecars: [{ name: 'proxy', image: 'envoy' }],
+      initContainers: [{ name: 'clone', image: 'git' }],
+    },
+    [
+      { name: 'main', image: 'psql:17' },
+      { name: 'proxy', image: 'envoy' },
+      { name: 'clone', image: 'git' },
+      INIT,
+      WAIT,
+    ],
+  ],
+  [
+    'a patched container',
+    {
+      container: { image: 'old' },
+      podSpecPatch: 'containers: [{ name: main, image: new }]',
+    },
+    [{ name: 'main', image: 'new' }, INIT, WAIT],
+  ],
+  [
+    'a container set',
+    { containerSet: { containers: [{ name: 'a' }] } },
+    [{ name: 'a' }, INIT, WAIT],
+  ],
+  ['a resource', { resource: {}, sidecars: 7 }, [{ name: 'main' }, INIT]],
+])('lists the containers of %s', (_, template, containers) => {
+  expect(read(template).step?.pod).toEqual({ name: 'job-bye-42', containers });
+});
+
+it('gives a step from the cache no pod', () => {
+  const { step } = read({}, { memoizationStatus: { hit: true } });
+  expect(step).not.toHaveProperty('pod');
+});
+
+it.each([
+  ['main: Error (exit code 2)', 'Exit handler bye failed with exit code 2'],
+  ['main: Error (exit code 2): no route', 'Exit handler bye: no route'],
+  [
+    'proxy: Error (exit code 2)',
+    'Exit handler bye failed with exit code 2 in container proxy',
+  ],
+])('names an exit handler that failed with %j', (message, expected) => {
+  const { run, step } = read({}, { message });
+  expect(step?.title).toBe('Exit handler bye');
+  expect(describeEndingSteps(run)).toBe(expected);
+});
