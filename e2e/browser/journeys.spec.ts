@@ -84,7 +84,7 @@ test('the log of a step grows until a person stops the run, and its last lines s
   await openTab(rita, 'Overview');
   await step(rita, 'Propose refunds Failed').click();
   await expect(
-    rita.getByRole('log', { name: 'Last lines of the log' }),
+    rita.getByRole('log', { name: 'Log of Propose refunds' }),
   ).toContainText('Read complaint');
 });
 

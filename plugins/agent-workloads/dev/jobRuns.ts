@@ -31,7 +31,7 @@ export function listJobRuns(now: number): WorkloadDetail[] {
     const workflowName = `${cronWorkflow}-${1000 - age}`;
     return aRun(workflowName, age, {
       phase: 'Failed',
-      message: 'Step main: Error (exit code 1)',
+      message: 'main failed with exit code 1',
       external: { workflowName, cronWorkflow },
     });
   };

@@ -1,6 +1,7 @@
 import { Link } from '@backstage/core-components';
 import { Fragment } from 'react';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ArgoLink } from '../shared/components/ArgoLink';
 import { Definitions } from '../shared/components/Definitions';
 import { EntityLink } from '../shared/components/EntityLink';
 import { FoldedSection } from '../shared/components/FoldedSection';
@@ -10,7 +11,7 @@ import { RelativeTime } from '../shared/components/Times';
 import { YamlSnippet } from '../shared/components/YamlSnippet';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
-import { useWorkloadAtAttempt } from '../shared/hooks/useWorkload';
+import { useAttempt, useWorkloadAtAttempt } from '../shared/hooks/useWorkload';
 import { ConditionList } from './ConditionList';
 import { EventsSection } from './EventsSection';
 import { TimelineSection } from './timeline/TimelineSection';
@@ -26,12 +27,16 @@ export const DetailsTab = (props: {
   const { workload, attempt, segment } = props;
   const t = useText();
   const record = useWorkloadAtAttempt(workload, attempt).data;
+  const view = useAttempt(workload, attempt).data;
   const parts = {
-    about: record && <About workload={record} />,
+    about: record && (
+      <About workload={record} workflowName={view?.workflowName} />
+    ),
     timeline: <TimelineSection workload={workload} attempt={attempt} />,
     events: <EventsSection workload={workload} attempt={attempt} />,
     conditions: record && <ConditionList conditions={record.conditions} />,
-    yaml: (
+    // Most of a spec's settings don't apply in a connected namespace.
+    yaml: !workload.connection && (
       <FoldedSection title={t('workload.yaml')} isOpen={segment === 'yaml'}>
         <YamlSnippet text={toYaml(workload)} />
       </FoldedSection>
@@ -48,7 +53,9 @@ export const DetailsTab = (props: {
   );
 };
 
-function About({ workload }: { workload: WorkloadDetail }) {
+function About(props: { workload: WorkloadDetail; workflowName?: string }) {
+  const { workload } = props;
+  const { connection, external } = workload;
   const t = useText();
   const { name, owner, requester, cluster, namespace, createdAt, schedule } =
     workload;
@@ -81,7 +88,19 @@ function About({ workload }: { workload: WorkloadDetail }) {
             ),
           ],
           [t('workload.meta.reportedCreator'), workload.external?.creator],
-          [t('workload.meta.workflow'), workload.external?.workflowName],
+          [
+            t('workload.meta.workflow'),
+            external?.workflowName ?? (connection && props.workflowName),
+          ],
+          [
+            t('workload.meta.argo'),
+            connection?.argoUrl && (
+              <ArgoLink
+                url={connection.argoUrl}
+                isDeleted={external?.workflowDeleted}
+              />
+            ),
+          ],
           [
             t(
               workload.connection

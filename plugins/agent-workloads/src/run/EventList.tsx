@@ -1,4 +1,5 @@
 import { Link } from '@backstage/core-components';
+import { KIND } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { makeStyles } from '@material-ui/core/styles';
 import { DividedList } from '../shared/components/DividedList';
 import { Muted } from '../shared/components/Muted';
@@ -83,11 +84,12 @@ function EventSubject(props: {
   stepTitles: ReadonlyMap<string, string>;
   getStepLink(id: string): string;
 }) {
+  const t = useText();
   const { kind, name, step, nodeId } = props.about;
   if (!step) {
     return (
       <>
-        {kind} {name}
+        {kind === KIND ? t('workload.events.workload') : kind} {name}
       </>
     );
   }

@@ -29,7 +29,7 @@ export const FailedLogsNotice = (props: {
   const { shown, moreButton } = useShowMore(steps, MORE_LOGS, SHOWN_LOGS);
   if (view && steps.length === 0) return null;
   return (
-    <Notice severity="info">
+    <Notice severity="warning">
       {t('control.retryPreview.logs', { count: steps.length || 1 })}
       {shown.map(step => (
         <div key={step.id}>

@@ -8,6 +8,7 @@ import { EmptyState } from '../shared/components/EmptyState';
 import type { AttemptProps } from './AttemptProps';
 import { OutputsSection } from './OutputsSection';
 import { RunAgainSection } from './RunAgainSection';
+import { hasFailureCard } from './failures/failedSteps';
 import { FailureSection } from './failures/FailureSection';
 import { OtherFailures } from './failures/OtherFailures';
 import { StepsSection } from './steps/StepsSection';
@@ -29,8 +30,9 @@ export const OverviewTab = ({ workload, attempt }: AttemptProps) => {
       ),
   );
   const isCompleted = query.data?.phase === 'Completed';
-  const failure = query.data && (
-    <FailureSection workload={workload} view={query.data} />
+  const hasCard = record !== undefined && hasFailureCard(record);
+  const failure = record && (query.data || query.error) && (
+    <FailureSection workload={workload} record={record} view={query.data} />
   );
   const runAgain = query.data && workload.external && (
     <RunAgainSection workload={workload} view={query.data} />
@@ -39,7 +41,9 @@ export const OverviewTab = ({ workload, attempt }: AttemptProps) => {
     <>
       {!isCompleted && failure}
       {!isCompleted && runAgain}
-      {query.data && <OtherFailures workload={workload} view={query.data} />}
+      {query.data && !hasCard && (
+        <OtherFailures workload={workload} view={query.data} />
+      )}
       {record?.phase === 'Completed' &&
         getShownState(record) !== 'NothingFound' && (
           <AnswerSection workload={workload} attempt={attempt} />
@@ -58,10 +62,12 @@ export const OverviewTab = ({ workload, attempt }: AttemptProps) => {
           view.nodes.length > 0 ? (
             <StepsSection workload={workload} view={view} />
           ) : (
-            <EmptyState
-              title={t('workload.graph.empty')}
-              text={view.message ?? t('workload.graph.emptyText')}
-            />
+            !hasCard && (
+              <EmptyState
+                title={t('workload.graph.empty')}
+                text={view.message ?? t('workload.graph.emptyText')}
+              />
+            )
           )
         }
       </Await>

@@ -27,7 +27,7 @@ async function openDialog(preview: Partial<RetryPreview>) {
     .spyOn(RecordedPortal.prototype, 'previewRetry')
     .mockResolvedValue({ ...EMPTY, ...preview });
   await renderFailedRun();
-  await userEvent.click(screen.getByRole('button', { name: 'Retry' }));
+  await userEvent.click(await screen.findByRole('button', { name: 'Retry' }));
   return screen.findByRole('dialog');
 }
 

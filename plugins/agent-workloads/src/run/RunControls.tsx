@@ -32,6 +32,8 @@ export const RunControls = (props: {
   workload: WorkloadDetail;
   /** The attempt that the page shows. */
   attempt: number;
+  /** True if the page has the card of a failure, which offers Retry itself. */
+  showsFailure: boolean;
 }) => {
   const { workload, attempt } = props;
   const t = useText();
@@ -63,7 +65,7 @@ export const RunControls = (props: {
       : 'stop';
   return (
     <>
-      {hasControls && isRetrySuggested(workload) && (
+      {hasControls && !props.showsFailure && isRetrySuggested(workload) && (
         <Button
           variant="contained"
           color="primary"

@@ -16,6 +16,7 @@ import { getShownState } from '../shared/theme/tone';
 import { useText } from '../shared/hooks/useText';
 import { BlockedNotice } from './BlockedNotice';
 import { PROBLEM_CONDITIONS } from './ConditionList';
+import { formatRunMessage } from './failures/failureTexts';
 import { RevocationNotice } from './RevocationNotice';
 import { GateEndNotice } from './GateEndNotice';
 
@@ -24,8 +25,10 @@ export const RunNotices = (props: {
   workload: WorkloadDetail;
   /** True if the page shows a gate, which says itself that it waits or how it ended. */
   showsGate: boolean;
+  /** True if the page has the card of a failure, which says why. */
+  showsFailure: boolean;
 }) => {
-  const { workload, showsGate } = props;
+  const { workload, showsGate, showsFailure } = props;
   const isAboutGate =
     workload.gates.length > 0 ||
     ['Rejected', 'Expired'].includes(getShownState(workload));
@@ -43,7 +46,8 @@ export const RunNotices = (props: {
       {stopping ? (
         <Message severity="warning" text={stopping} />
       ) : (
-        !(showsGate && isAboutGate) && <StateNotice workload={workload} />
+        !(showsGate && isAboutGate) &&
+        !showsFailure && <StateNotice workload={workload} />
       )}
       {workload.connection && !showsGate && (
         <GateEndNotice workload={workload} />
@@ -118,16 +122,8 @@ function StateNotice({ workload }: { workload: WorkloadDetail }) {
       workload.gateHistory.find(({ outcome }) => outcome?.state === state);
     const text = end
       ? formatGateEnd(end)
-      : message ?? t('workload.banner.failed');
-    const listsProblems = workload.conditions.some(
-      ({ reason }) => reason === 'InvalidProposal',
-    );
-    return (
-      <Message
-        severity={severity}
-        text={listsProblems ? text.replaceAll('; ', ';\n') : text}
-      />
-    );
+      : formatRunMessage(workload) ?? t('workload.banner.failed');
+    return <Message severity={severity} text={text} />;
   }
   if (
     message &&

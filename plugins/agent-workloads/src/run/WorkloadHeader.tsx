@@ -20,6 +20,7 @@ import { toHeadline } from '../shared/format/headline';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useSearchParam } from '../shared/hooks/useSearchParam';
 import { useText } from '../shared/hooks/useText';
+import { useTimeFormat } from '../shared/hooks/useTimeFormat';
 import { getStateText } from '../shared/theme/tone';
 import { AttemptSwitch } from './AttemptSwitch';
 import { RunControls } from './RunControls';
@@ -39,6 +40,7 @@ type Props = {
   /** The attempt that the page shows. */
   attempt: AttemptSummary;
   back: BackLink;
+  showsFailure: boolean;
   onAttempt(attempt: number): void;
 };
 
@@ -59,7 +61,13 @@ export const WorkloadHeader = (props: Props) => {
       // The state comes first, because narrow browser tabs show only the start.
       documentTitle={`${state} · ${title}`}
       back={back}
-      actions={<RunControls workload={workload} attempt={attempt.attempt} />}
+      actions={
+        <RunControls
+          workload={workload}
+          attempt={attempt.attempt}
+          showsFailure={props.showsFailure}
+        />
+      }
     >
       <ButtonRow style={{ marginTop: 6 }}>
         <StateLabel run={{ ...attempt, target: workload.target, wait }} />
@@ -99,7 +107,9 @@ function RunFacts({ workload, record, attempt }: Props) {
   const classes = useStyles();
   const links = useLinks();
   const [gateInUrl] = useSearchParam('gate');
+  const timeFormat = useTimeFormat();
   const { startedAt, finishedAt } = attempt;
+  const usualSeconds = workload.usualDurationSeconds;
   // Each attempt can have another one.
   const person = !workload.external && record?.requester && (
     <EntityLink entityRef={record.requester} />
@@ -141,6 +151,12 @@ function RunFacts({ workload, record, attempt }: Props) {
     finishedAt &&
       t('workload.meta.took', {
         duration: <Elapsed from={startedAt} to={finishedAt} />,
+      }),
+    usualSeconds !== undefined &&
+      !waiting &&
+      !isRequest(workload) &&
+      t('workload.meta.usually', {
+        duration: timeFormat.duration(usualSeconds * 1000),
       }),
     workload.archived && t('workload.meta.archived'),
     isDeleted && t('workload.meta.workflowDeleted'),

@@ -35,7 +35,9 @@ describe('WorkloadPage', () => {
       workloads: [workload],
     });
     expect(await screen.findByText('Workflow deleted')).toBeVisible();
-    expect(screen.getByText('Look in Argo’s archive')).toBeVisible();
+    expect(await screen.findAllByText('Look in Argo’s archive')).toHaveLength(
+      2,
+    );
     expect(screen.queryByText('Open in Argo')).toBeNull();
   });
 

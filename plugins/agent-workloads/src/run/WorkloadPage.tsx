@@ -26,6 +26,7 @@ import { useWorkloadAtAttempt, useWorkload } from '../shared/hooks/useWorkload';
 import { useWorkloadRef } from '../shared/hooks/useWorkloadRef';
 import { ArtifactsTab } from './ArtifactsTab';
 import { DetailsTab } from './DetailsTab';
+import { hasFailureCard } from './failures/failedSteps';
 import { GateTab } from '../gate/GateTab';
 import { LogsTab } from './logs/LogsTab';
 import { OverviewTab } from './OverviewTab';
@@ -95,6 +96,8 @@ function WorkloadContent(props: {
       : getAttemptParam(workload, attempt.attempt),
   };
   const tabs = useTabs(record ?? workload, tab);
+  const showsFailure =
+    tab === 'overview' && record !== undefined && hasFailureCard(record);
   return (
     <>
       <WorkloadHeader
@@ -102,6 +105,7 @@ function WorkloadContent(props: {
         record={record}
         attempt={attempt}
         back={list}
+        showsFailure={showsFailure}
         onAttempt={next => switchAttempt(getAttemptParam(workload, next))}
       />
       <LinkTabs
@@ -118,7 +122,11 @@ function WorkloadContent(props: {
               <NewestAttempt workload={workload} />
             )}
             {record && (
-              <RunNotices workload={record} showsGate={tab === 'gate'} />
+              <RunNotices
+                workload={record}
+                showsGate={tab === 'gate'}
+                showsFailure={showsFailure}
+              />
             )}
           </>
         }

@@ -60,9 +60,10 @@ export const controlMessages = {
       'The failed steps may have done part of their work. Check that they are safe to repeat.',
     exitHandlers:
       'The exit handler has already run ({{names}}), and will run again. Check that it removed nothing that the retry needs.',
-    logs_one: 'After the retry, only the end of the failed step’s log is kept.',
+    logs_one:
+      'After the retry, at most the last 200 lines of the failed step’s log are kept.',
     logs_other:
-      'After the retry, only the ends of the failed steps’ logs are kept.',
+      'After the retry, at most the last 200 lines of each failed step’s log are kept.',
     download: 'Download the log of {{step}}',
     approval: 'The retry waits for approval before any step runs.',
     noApprover: 'This retry may never get its approvals',

@@ -36,6 +36,7 @@ export const workloadMessages = {
     started: 'started {{ago}}',
     startedBy: 'started {{ago}} by {{person}}',
     took: 'took {{duration}}',
+    usually: 'usually takes {{duration}}',
     created: 'Created',
     archived: 'Archived',
     where: 'Environment',
@@ -46,6 +47,7 @@ export const workloadMessages = {
     creator: 'by {{creator}}, as reported by Argo',
     reportedCreator: 'Creator, as reported by Argo',
     workflow: 'Workflow',
+    argo: 'Argo’s UI',
     workflowDeleted: 'Workflow deleted',
   },
   banner: {
@@ -84,6 +86,8 @@ export const workloadMessages = {
   },
   failure: {
     title: '{{step}} failed',
+    loopTitle: '{{name}}: {{number}} of {{total}} failed',
+    runTitle: 'This run failed',
     select_one: '{{count}} failed step',
     select_other: '{{count}} failed steps',
     stepsTolerated_one: '{{count}} step failed without ending the run:',
@@ -108,7 +112,6 @@ export const workloadMessages = {
     empty: 'No steps',
     emptyText: 'Steps appear here once the run has started.',
     failed: 'Couldn’t load the steps',
-    archived: 'from the archive',
     zoomIn: 'Zoom in',
     zoomOut: 'Zoom out',
     fit: 'Show all steps',
@@ -143,6 +146,7 @@ export const workloadMessages = {
   },
   node: {
     close: 'Close step details',
+    follow: 'Follow the run',
     status: 'Status',
     started: 'Started',
     finished: 'Finished',
@@ -151,6 +155,9 @@ export const workloadMessages = {
     tries: 'Tries',
     name: 'Name',
     template: 'Template',
+    pod: 'Pod',
+    image: 'Image',
+    imageOf: 'Image of {{container}}',
     inputs: 'Inputs',
     outputs: 'Outputs',
     noInputs: 'This step has no inputs.',
@@ -195,6 +202,7 @@ export const workloadMessages = {
   events: {
     failed: 'Couldn’t load the events',
     title: 'Events',
+    workload: 'Workload',
     warnings: 'Warnings',
     others: 'Other events',
     times_one: '({{count}} time)',

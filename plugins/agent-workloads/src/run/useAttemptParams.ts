@@ -4,6 +4,9 @@ import { useSearchParams } from 'react-router-dom';
 /** The parameters of a run's URL that mean something only in one attempt. */
 const ATTEMPT_PARAMS = ['node', 'artifact'] as const;
 
+/** The parameters that choose a part of the selected step's log. */
+const LOG_PARAMS = ['try', 'container', 'line'];
+
 /** The selected step or file. Selecting one adds the attempt to the URL, so that a copy of it still leads there after a rerun. */
 export function useSelection(
   name: (typeof ATTEMPT_PARAMS)[number],
@@ -16,6 +19,7 @@ export function useSelection(
         before => {
           const next = new URLSearchParams(before);
           next.delete(name);
+          if (name === 'node') LOG_PARAMS.forEach(each => next.delete(each));
           if (value !== undefined) {
             next.set(name, value);
             next.set('attempt', String(attempt));

@@ -1,12 +1,14 @@
 import { useState } from 'react';
 import Button from '@material-ui/core/Button';
-import Typography from '@material-ui/core/Typography';
+import { makeStyles } from '@material-ui/core/styles';
 import type {
   AttemptView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ButtonLink } from '../../shared/components/ButtonLink';
 import { CompactSelect } from '../../shared/components/CompactSelect';
+import { Notice } from '../../shared/components/Notice';
+import { QuotingText } from '../../shared/components/RefText';
 import { Section } from '../../shared/components/Section';
 import { getStepTitle } from '../../shared/format/stepTitle';
 import { useLinks } from '../../shared/hooks/useLinks';
@@ -16,40 +18,55 @@ import { listContainers } from '../logs/logSteps';
 import { LogTail } from '../logs/LogTail';
 import { RetryDialog } from '../RetryDialog';
 import { useSelection } from '../useAttemptParams';
-import { listShownFailures } from './failedSteps';
+import { hasFailureCard, listShownFailures } from './failedSteps';
+import {
+  formatFailureTitle,
+  formatRunMessage,
+  isOnlyAboutSteps,
+} from './failureTexts';
+import { OtherFailures } from './OtherFailures';
 
-/** A failed step with the end of its log: one that ended the run, or that a completed run tolerated. */
+const useStyles = makeStyles(theme => ({
+  parts: {
+    display: 'grid',
+    gridTemplateColumns: 'minmax(0, 1fr)',
+    gap: theme.spacing(1),
+  },
+}));
+
+/** Why a run failed, or a step that a completed run tolerated, with the end of the step's log. */
 export const FailureSection = (props: {
   workload: WorkloadDetail;
-  view: AttemptView;
+  /** The workload as the shown attempt ran it. */
+  record: WorkloadDetail;
+  /** Undefined if the steps couldn't be loaded. */
+  view: AttemptView | undefined;
 }) => {
-  const { workload, view } = props;
-  const { attempt } = view;
+  const { workload, record, view } = props;
+  const attempt = view?.attempt ?? record.attempt;
   const t = useText();
+  const classes = useStyles();
   const links = useLinks();
   const [selected, select] = useSelection('node', attempt);
   const [isRetrying, setRetrying] = useState(false);
-  const steps = listShownFailures(view);
+  const hasFailed = hasFailureCard(record);
+  const steps = view ? listShownFailures(view) : [];
   const step = steps.find(({ id }) => id === selected) ?? steps[0];
+  if (!step && !hasFailed) return null;
+  const runMessage =
+    hasFailed && !(step && isOnlyAboutSteps(record))
+      ? formatRunMessage(record)
+      : undefined;
   const hasLog = step?.type === 'Pod';
-  // The page shows the message of a failed run above this.
-  const isMessageNew = step?.message && !view.message?.includes(step.message);
-  if (!step || (!hasLog && !isMessageNew && steps.length === 1)) return null;
-  const [container] = listContainers(step, view.nodes);
   return (
     <Section
-      title={t('workload.failure.title', { step: getStepTitle(step) })}
+      title={
+        view && step
+          ? formatFailureTitle(t, view, step)
+          : t('workload.failure.runTitle')
+      }
       aside={
         <>
-          {attempt === workload.attempt && isRetrySuggested(workload) && (
-            <Button
-              size="small"
-              color="primary"
-              onClick={() => setRetrying(true)}
-            >
-              {t('control.retry')}
-            </Button>
-          )}
           {hasLog && (
             <ButtonLink
               to={links.workload(workload, 'logs', { node: step.id, attempt })}
@@ -59,35 +76,55 @@ export const FailureSection = (props: {
               {t('workload.logs.open')}
             </ButtonLink>
           )}
+          {attempt === workload.attempt && isRetrySuggested(workload) && (
+            <Button
+              variant="contained"
+              color="primary"
+              onClick={() => setRetrying(true)}
+            >
+              {t('control.retry')}
+            </Button>
+          )}
         </>
       }
     >
-      {steps.length > 1 && (
-        <CompactSelect
-          label={t('workload.failure.select', { count: steps.length })}
-          value={step.id}
-          options={steps.map(each => ({
-            value: each.id,
-            label: getStepTitle(each),
-          }))}
-          onChange={select}
-        />
-      )}
-      {isMessageNew && (
-        <Typography
-          variant="body2"
-          style={{ marginTop: 8, overflowWrap: 'anywhere' }}
-        >
-          {step.message}
-        </Typography>
-      )}
-      {hasLog && (
-        <LogTail
-          logRef={{ workload, attempt, nodeId: step.id, container }}
-          message={step.message}
-          fitsScreen
-        />
-      )}
+      <div className={classes.parts}>
+        {runMessage && (
+          <Notice severity="error" style={{ whiteSpace: 'pre-line' }}>
+            <QuotingText text={runMessage} />
+          </Notice>
+        )}
+        {step && steps.length > 1 && (
+          <CompactSelect
+            label={t('workload.failure.select', { count: steps.length })}
+            value={step.id}
+            options={steps.map(each => ({
+              value: each.id,
+              label: getStepTitle(each),
+            }))}
+            onChange={select}
+          />
+        )}
+        {step?.message && !runMessage?.includes(step.message) && (
+          <Notice severity={hasFailed ? 'error' : 'warning'}>
+            {step.message}
+          </Notice>
+        )}
+        {view && hasLog && (
+          <LogTail
+            logRef={{
+              workload,
+              attempt,
+              nodeId: step.id,
+              container: listContainers(step, view.nodes)[0],
+            }}
+            message={step.message}
+          />
+        )}
+        {view && hasFailed && (
+          <OtherFailures workload={workload} view={view} isInCard />
+        )}
+      </div>
       {isRetrying && (
         <RetryDialog workload={workload} onClose={() => setRetrying(false)} />
       )}

@@ -5,6 +5,7 @@ import type {
   AttemptView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Muted } from '../../shared/components/Muted';
 import { Notice } from '../../shared/components/Notice';
 import { getStepTitle } from '../../shared/format/stepTitle';
 import { useLinks } from '../../shared/hooks/useLinks';
@@ -16,7 +17,7 @@ const PAGE_SIZE = 10;
 type Props = { workload: WorkloadDetail; view: AttemptView };
 
 /** Counts and names the failures that didn't end the run. */
-export const OtherFailures = (props: Props) => {
+export const OtherFailures = (props: Props & { isInCard?: boolean }) => {
   const t = useText();
   const { failures = [] } = props.view;
   const lines = (['Tolerated', 'Recovered'] as const).flatMap(effect => {
@@ -38,14 +39,21 @@ export const OtherFailures = (props: Props) => {
     return steps.length > 0 ? [...loops, { nodeIds: steps, text }] : loops;
   });
   if (lines.length === 0) return null;
+  const content = lines.map(({ nodeIds, text }) => (
+    <div key={nodeIds[0]}>
+      {text} <StepLinks {...props} nodeIds={nodeIds} />
+    </div>
+  ));
+  if (props.isInCard)
+    return (
+      <Muted as="div" style={{ overflowWrap: 'anywhere' }}>
+        {content}
+      </Muted>
+    );
   const isTolerated = failures.some(({ effect }) => effect === 'Tolerated');
   return (
     <Notice severity={isTolerated ? 'warning' : 'info'} gutterBottom>
-      {lines.map(({ nodeIds, text }) => (
-        <div key={nodeIds[0]}>
-          {text} <StepLinks {...props} nodeIds={nodeIds} />
-        </div>
-      ))}
+      {content}
     </Notice>
   );
 };

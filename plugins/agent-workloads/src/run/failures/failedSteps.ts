@@ -1,6 +1,7 @@
 import type {
   AttemptView,
   NodeView,
+  WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getShownState } from '../../shared/theme/tone';
 
@@ -17,6 +18,11 @@ export function listShownFailures(view: AttemptView): NodeView[] {
   return getShownState(view) === 'Failed'
     ? listEndingSteps(view).filter(({ type }) => type !== 'Suspend')
     : [];
+}
+
+/** True if Overview tells of the attempt's failure in a card, which replaces the page's banner and its Retry. */
+export function hasFailureCard(record: WorkloadDetail): boolean {
+  return record.phase === 'Failed' && getShownState(record) === 'Failed';
 }
 
 function listSteps(

@@ -5,6 +5,7 @@ import type {
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { anAttempt } from '../../../dev/examples';
+import { anOutsideRun, OUTSIDE_RUN } from '../../../dev/outsideRun';
 import { RecordedPortal } from '../../../dev/RecordedPortal';
 import { renderPages } from '../../__testUtils__';
 import { findCurrentStep } from '../steps/findCurrentStep';
@@ -21,7 +22,7 @@ const aStep = (id: string, change: Partial<NodeView> = {}): NodeView => ({
   ...change,
 });
 
-function mockAttempt(view: Partial<AttemptView>) {
+function mockAttempt(view: Partial<AttemptView>, log?: string) {
   jest
     .spyOn(RecordedPortal.prototype, 'getAttempt')
     .mockResolvedValue(
@@ -30,7 +31,7 @@ function mockAttempt(view: Partial<AttemptView>) {
   jest
     .spyOn(RecordedPortal.prototype, 'readLog')
     .mockImplementation(async function* read({ nodeId, container }) {
-      yield `log of ${nodeId} in ${container}\n`;
+      yield log ?? `log of ${nodeId} in ${container}\n`;
     });
 }
 
@@ -59,6 +60,65 @@ it('opens the step that the backend blames, and keeps another choice across tabs
   await screen.findByRole('region', { name: 'Log of eu' });
   await userEvent.click(screen.getByRole('tab', { name: 'Overview' }));
   await screen.findByRole('region', { name: 'eu failed' });
+});
+
+it('tells of a failure in one card, with one Retry', async () => {
+  const nodeIds = ['validate(3:a)', 'validate(7:b)'];
+  mockAttempt({
+    nodes: ['lint', ...nodeIds].map(id =>
+      aStep(id, { message: 'Exit code 1' }),
+    ),
+    failures: [
+      { effect: 'EndedRun', nodeIds, loop: { name: 'validate', total: 12 } },
+      { effect: 'Tolerated', nodeIds: ['lint'] },
+    ],
+  });
+  const title = 'validate: 2 of 12 failed';
+  const message = `${title}. 1 other step failed without ending the run`;
+  const outsideRun = anOutsideRun({ gate: { state: 'Approved' } });
+  Object.assign(outsideRun.workload, {
+    phase: 'Failed',
+    state: 'Failed',
+    external: undefined,
+    message,
+    conditions: [
+      { type: 'Succeeded', status: 'False', reason: 'RunFailed', message },
+    ],
+  });
+  await renderPages(`${OUTSIDE_RUN}/overview`, { outsideRun });
+  const card = await screen.findByRole('region', { name: title });
+  expect(card).toContainElement(screen.getByRole('button', { name: 'Retry' }));
+  expect(card).toContainElement(screen.getByRole('alert'));
+  expect(card).toHaveTextContent('1 step failed without ending the run: lint');
+  expect(card).toContainElement(screen.getByRole('log'));
+
+  await userEvent.click(screen.getByRole('tab', { name: 'Logs' }));
+  expect(await screen.findByText(message)).toBeVisible();
+  expect(screen.getByRole('button', { name: 'Retry' })).toBeInTheDocument();
+});
+
+it('puts the cause of a traceback before the last lines', async () => {
+  mockAttempt(
+    {
+      nodes: [aStep('broken')],
+      failures: [{ effect: 'EndedRun', nodeIds: ['broken'] }],
+    },
+    `Traceback (most recent call last):
+  File "/app/agent.py", line 4, in main
+ValueError: the shop does not answer
+`,
+  );
+  await renderPages(RUN);
+  const card = within(
+    await screen.findByRole('region', { name: 'broken failed' }),
+  );
+  expect(await card.findByRole('alert')).toHaveTextContent(
+    /^ValueError: the shop does not answer$/,
+  );
+  expect(card.getByRole('link', { name: 'Open the log' })).toHaveAttribute(
+    'href',
+    expect.stringMatching(/\/logs\?node=broken&attempt=1$/),
+  );
 });
 
 it('shows the failed container of a container set', async () => {

@@ -1,13 +1,13 @@
-import { memo } from 'react';
+import { type CSSProperties, memo } from 'react';
 import { Link } from 'react-router-dom';
-import { makeStyles, useTheme } from '@material-ui/core/styles';
+import { makeStyles, type Theme, useTheme } from '@material-ui/core/styles';
 import {
   type LogRecord,
   readRecord,
-  readSpans,
   shortenLine,
   splitAtMatches,
 } from './logRecord';
+import { type LogSpan, readSpans } from './readSpans';
 import { toneColor, toneTint } from '../../shared/theme/toneColors';
 import { useText } from '../../shared/hooks/useText';
 
@@ -93,13 +93,7 @@ export const LogLine = memo(
         <div className={classes.text}>
           {record && <JsonLine record={record} search={search} />}
           {spans.map((span, index) => (
-            <span
-              key={index}
-              style={{
-                color: span.tone && toneColor(theme, span.tone),
-                fontWeight: span.bold ? 700 : undefined,
-              }}
-            >
+            <span key={index} style={getSpanStyle(theme, span)}>
               <HighlightedText text={span.text} search={search} />
             </span>
           ))}
@@ -108,6 +102,18 @@ export const LogLine = memo(
     );
   },
 );
+
+/** On a background, the text's own color could be illegible, so it takes that of the page. */
+function getSpanStyle(theme: Theme, span: LogSpan): CSSProperties {
+  const { tone, background, bold } = span;
+  return {
+    color: background
+      ? theme.palette.background.paper
+      : tone && toneColor(theme, tone),
+    backgroundColor: background && toneColor(theme, background),
+    fontWeight: bold ? 700 : undefined,
+  };
+}
 
 function JsonLine({ record, search }: { record: LogRecord; search: string }) {
   const classes = useStyles();
@@ -118,14 +124,10 @@ function JsonLine({ record, search }: { record: LogRecord; search: string }) {
   return (
     <>
       {time && <span className={classes.quiet}>{time} </span>}
-      {level && (
-        <span
-          style={{ color: tone && toneColor(theme, tone), fontWeight: 600 }}
-        >
-          {level.toUpperCase()}{' '}
-        </span>
-      )}
-      <HighlightedText text={message} search={search} />
+      <span style={{ color: tone && toneColor(theme, tone) }}>
+        {level && <b>{level.toUpperCase()} </b>}
+        <HighlightedText text={message} search={search} />
+      </span>
       {rest && (
         <details className={classes.rest} open={foundInRest || undefined}>
           <summary aria-label={t('workload.logs.fields')}> {'{…}'}</summary>

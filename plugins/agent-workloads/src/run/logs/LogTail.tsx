@@ -16,13 +16,11 @@ const LINES = 40;
 const MIN_HEIGHT = '120px';
 const MAX_HEIGHT = '320px';
 
-/** The last lines of a step's log. The cause of a traceback comes first. */
+/** The last lines of a step's log, no higher than the first screen allows. The cause of a traceback comes first. */
 export const LogTail = (props: {
   logRef: LogRef;
   /** What the page says already about the failure. */
   message?: string;
-  /** Shrinks, so that the last line is on the first screen. */
-  fitsScreen?: boolean;
 }) => {
   const t = useText();
   const { log, state, error } = useLog(props.logRef, {
@@ -50,11 +48,7 @@ export const LogTail = (props: {
         <LogView
           log={tail}
           label={t('workload.logs.last')}
-          maxHeight={
-            props.fitsScreen
-              ? `clamp(${MIN_HEIGHT}, ${freeHeight}, ${MAX_HEIGHT})`
-              : MAX_HEIGHT
-          }
+          maxHeight={`clamp(${MIN_HEIGHT}, ${freeHeight}, ${MAX_HEIGHT})`}
           wrap
           follow
         />

@@ -229,27 +229,3 @@ it('says why there is no log', async () => {
   expect(await screen.findByText('no log of lost')).toBeInTheDocument();
   expect(screen.getByRole('button', { name: 'Try again' })).toBeEnabled();
 });
-
-it('shows the last lines beside a failed step, and first the cause', async () => {
-  const read = mockLogs([aStep('broken', { phase: 'Failed' })], {
-    broken: `Traceback (most recent call last):
-  File "/app/agent.py", line 4, in main
-ValueError: the shop does not answer
-`,
-  });
-  await renderPages(`${RUN}?node=broken`);
-  await waitFor(async () =>
-    expect(await log()).toHaveTextContent('Traceback (most recent call last)'),
-  );
-  expect(await screen.findByRole('alert')).toHaveTextContent(
-    /^ValueError: the shop does not answer$/,
-  );
-  const query = { tail: 40, follow: false };
-  expect(read.mock.calls).toEqual([
-    [expect.objectContaining({ nodeId: 'broken' }), query, expect.anything()],
-  ]);
-  expect(screen.getByRole('link', { name: 'Open the log' })).toHaveAttribute(
-    'href',
-    expect.stringMatching(/\/logs\?node=broken&attempt=1$/),
-  );
-});

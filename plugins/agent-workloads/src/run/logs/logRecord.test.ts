@@ -1,5 +1,6 @@
 import { withoutTerminalCodes } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { readRecord, readSpans, splitAtMatches } from './logRecord';
+import { readRecord, splitAtMatches } from './logRecord';
+import { readSpans } from './readSpans';
 
 it.each([
   [
@@ -13,6 +14,10 @@ it.each([
     },
   ],
   ['{"message":"done"}', { message: 'done' }],
+  [
+    '{"level":50,"msg":"no"}',
+    { level: 'error', tone: 'failed', message: 'no' },
+  ],
   ['{"level":"info"}', undefined],
   ['{"message":{"a":1}}', undefined],
   ['{broken}', undefined],
@@ -29,6 +34,21 @@ it('shows the colours of a terminal, and no other codes', () => {
     { text: 'red', bold: true, tone: 'failed' },
     { text: ' b' },
     { text: 'green', tone: 'ok' },
+  ]);
+});
+
+it.each([
+  ['41;97', { background: 'failed' }],
+  ['7;01;32', { background: 'ok', bold: true }],
+  ['41;49', {}],
+  ['40', {}],
+  ['48;5;1', { background: 'failed' }],
+  ['38;5;21;1', { tone: 'running', bold: true }],
+  ['38;2;10;200;90', { tone: 'ok' }],
+])('reads the terminal code %s', (code, style) => {
+  expect(readSpans(`\u001b[${code}m FAIL \u001b[m a`)).toEqual([
+    { text: ' FAIL ', ...style },
+    { text: ' a' },
   ]);
 });
 

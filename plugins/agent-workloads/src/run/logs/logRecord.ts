@@ -1,16 +1,6 @@
-import {
-  toSearchText,
-  TERMINAL_CODE,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { toSearchText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Tone } from '../../shared/theme/tone';
 import { splitJsonFields } from '../../files/formatJson';
-
-/** Part of a line in one style. */
-export interface LogSpan {
-  text: string;
-  tone?: Tone;
-  bold?: boolean;
-}
 
 /** A line of JSON as people read it. */
 export interface LogRecord {
@@ -23,7 +13,16 @@ export interface LogRecord {
 }
 
 const TIMES = ['time', 'timestamp', 'ts', '@timestamp'];
-const LEVELS = ['level', 'severity', 'lvl'];
+const LEVELS = ['level', 'severity', 'lvl', 'levelname', 'log.level'];
+/** Pino and Bunyan write numbers. */
+const LEVEL_NAMES: ReadonlyMap<string | undefined, string> = new Map([
+  ['10', 'trace'],
+  ['20', 'debug'],
+  ['30', 'info'],
+  ['40', 'warn'],
+  ['50', 'error'],
+  ['60', 'fatal'],
+]);
 const MESSAGES = ['message', 'msg'];
 
 /** Reads a line of JSON that has a message. Undefined for all other lines. */
@@ -41,7 +40,8 @@ export function readRecord(line: string): LogRecord | undefined {
   };
   const message = extractField(MESSAGES);
   if (message === undefined) return undefined;
-  const level = extractField(LEVELS);
+  const written = extractField(LEVELS);
+  const level = LEVEL_NAMES.get(written) ?? written;
   const time = extractField(TIMES);
   const rest = fields.map(
     ({ name, json }) => `  ${JSON.stringify(name)}: ${json}`,
@@ -57,6 +57,7 @@ export function readRecord(line: string): LogRecord | undefined {
 
 function getLevelTone(level = ''): Tone | undefined {
   if (/^(err|fatal|crit|panic|alert|emerg)/i.test(level)) return 'failed';
+  if (/^(debug|trace)/i.test(level)) return 'idle';
   return /^warn/i.test(level) ? 'waiting' : undefined;
 }
 
@@ -68,44 +69,6 @@ export function shortenLine(line: string): string {
   return line.length > MAX_SHOWN
     ? `${line.slice(0, MAX_SHOWN / 2)} … ${line.slice(-MAX_SHOWN / 2)}`
     : line;
-}
-
-/** Maps ANSI colors to the closest tones. */
-const TONES: Record<string, Tone> = {
-  1: 'failed',
-  2: 'ok',
-  3: 'waiting',
-  4: 'running',
-  5: 'rejected',
-  6: 'running',
-  0: 'idle',
-};
-/** Splits a line at the codes that colour it in a terminal. */
-export function readSpans(line: string): LogSpan[] {
-  const parts = line.split(TERMINAL_CODE);
-  let style: Omit<LogSpan, 'text'> = {};
-  const spans: LogSpan[] = [];
-  // Every second part is the code before the next text.
-  parts.forEach((part, index) => {
-    if (index % 2 === 0) {
-      if (part) spans.push({ ...style, text: part });
-    } else if (part !== undefined) {
-      style = part.split(';').reduce(applyCode, style);
-    }
-  });
-  return spans;
-}
-
-function applyCode(
-  style: Omit<LogSpan, 'text'>,
-  code: string,
-): Omit<LogSpan, 'text'> {
-  if (code === '' || code === '0') return {};
-  if (code === '1') return { ...style, bold: true };
-  if (code === '22') return { ...style, bold: undefined };
-  if (code === '39') return { ...style, tone: undefined };
-  const [, color] = /^[39]([0-7])$/.exec(code) ?? [];
-  return color === undefined ? style : { ...style, tone: TONES[color] };
 }
 
 /** Splits a text so that the matches are at the odd indexes. Ignores case and accents. */

@@ -6,11 +6,16 @@ import { listEndingSteps } from '../failures/failedSteps';
 
 const NEVER_RAN = ['NotStarted', 'Skipped', 'Omitted'];
 
+/** Argo runs these beside a step: `init` prepares its files, and `wait` stores its results. */
+export const ARGO_CONTAINERS = ['init', 'wait'] as const;
+
+export function hasLog({ type, phase }: NodeView): boolean {
+  return type === 'Pod' && !NEVER_RAN.includes(phase);
+}
+
 /** The steps that have a log. */
 export function listStepsWithLogs(nodes: readonly NodeView[]): NodeView[] {
-  return nodes.filter(
-    ({ type, phase }) => type === 'Pod' && !NEVER_RAN.includes(phase),
-  );
+  return nodes.filter(hasLog);
 }
 
 /** Whether a step still writes its log. */
@@ -30,7 +35,7 @@ export function findDefaultStep(
   );
 }
 
-/** The step's own containers. A container set has several, of which the failed ones come first. */
+/** The containers of a step's pod, starting with its own. Those of a container set that failed come first. */
 export function listContainers(
   step: NodeView,
   nodes: readonly NodeView[],
@@ -42,7 +47,11 @@ export function listContainers(
   );
   const failed = containers.filter(({ phase }) => phase === 'Failed');
   const names = [...failed, ...containers].map(each => each.displayName);
-  return names.length > 0 ? [...new Set(names)] : ['main'];
+  const listed = step.pod?.containers.map(({ name }) => name) ?? [];
+  // An older archive doesn't have the pod.
+  const usual =
+    names.length > 0 ? ARGO_CONTAINERS : ['main', ...ARGO_CONTAINERS];
+  return [...new Set([...names, ...(listed.length > 0 ? listed : usual)])];
 }
 
 /** The selected step if it is active, or else the first active one. */

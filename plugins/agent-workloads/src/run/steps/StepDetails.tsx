@@ -1,20 +1,18 @@
 import { useEffect, useRef } from 'react';
+import Button from '@material-ui/core/Button';
 import IconButton from '@material-ui/core/IconButton';
-import Typography from '@material-ui/core/Typography';
 import CloseIcon from '@material-ui/icons/Close';
 import type {
   AttemptView,
   NodeView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { ButtonLink } from '../../shared/components/ButtonLink';
-import { ButtonRow } from '../../shared/components/ButtonRow';
 import { useLinks } from '../../shared/hooks/useLinks';
 import type { StepBox } from './stepBoxes';
 import { isGate } from './stepGraph';
 import { sortByUrgency, type GateStates } from './stepStates';
-import { listContainers } from '../logs/logSteps';
-import { LogTail } from '../logs/LogTail';
+import { hasLog } from '../logs/logSteps';
+import { StepLog } from '../logs/StepLog';
 import { Section } from '../../shared/components/Section';
 import { StepList } from './StepList';
 import { StepPanel } from './StepPanel';
@@ -26,6 +24,12 @@ type Props = {
   view: AttemptView;
   chosen: { box: StepBox; step?: NodeView };
   gates: GateStates;
+  /** False if the page shows this step because the run is at it. */
+  isSelected: boolean;
+  /** Whether the page would follow the run without a selection. */
+  canFollow: boolean;
+  /** Whether a selected box of many steps lists them. */
+  listsMembers: boolean;
   /** Whether to scroll here when the choice changes. */
   scrolls: boolean;
   onChoose(id: string | undefined): void;
@@ -38,11 +42,13 @@ export const StepDetails = (props: Props) => {
   useEffect(() => {
     if (props.scrolls) top.current?.scrollIntoView({ block: 'nearest' });
   }, [box.id, step?.name, props.scrolls]);
-  const many = box.steps.length > 1;
+  const many = box.steps.length > 1 && props.isSelected && props.listsMembers;
   return (
     <div ref={top}>
       {many && <Members {...props} />}
-      {step && <OneStep {...props} step={step} />}
+      {step && (
+        <OneStep {...props} step={step} parentId={many ? box.id : undefined} />
+      )}
     </div>
   );
 };
@@ -67,7 +73,9 @@ function Members({ chosen, gates, onChoose }: Props) {
         </IconButton>
       }
     >
-      <div style={{ maxHeight: 360, overflow: 'auto', marginTop: 12 }}>
+      <div
+        style={{ maxHeight: step ? 200 : 360, overflow: 'auto', marginTop: 12 }}
+      >
         <StepList
           steps={sortByUrgency(box.steps, gates)}
           gates={gates}
@@ -80,13 +88,26 @@ function Members({ chosen, gates, onChoose }: Props) {
   );
 }
 
-function OneStep(props: Props & { step: NodeView }) {
-  const { workload, step, chosen, gates, onChoose } = props;
-  const { attempt } = props.view;
+function OneStep(props: Props & { step: NodeView; parentId?: string }) {
+  const { workload, view, step, gates, onChoose } = props;
+  const { attempt } = view;
+  const t = useText();
   const links = useLinks();
   const gate = isGate(step) ? gates.get(step.id) : undefined;
   const answers = useGateAnswers(workload, attempt).get(step.id);
-  const failed = step.phase === 'Failed' || step.phase === 'Error';
+  const leaveButton = props.canFollow ? (
+    <Button size="small" color="primary" onClick={() => onChoose(undefined)}>
+      {t('workload.node.follow')}
+    </Button>
+  ) : (
+    <IconButton
+      size="small"
+      onClick={() => onChoose(props.parentId)}
+      aria-label={t('workload.node.close')}
+    >
+      <CloseIcon fontSize="small" />
+    </IconButton>
+  );
   return (
     <StepPanel
       step={step}
@@ -95,37 +116,17 @@ function OneStep(props: Props & { step: NodeView }) {
       gateLink={
         gate && links.workload(workload, 'gate', { gate: step.id, attempt })
       }
-      log={failed && step.type === 'Pod' && <StepLog {...props} />}
-      onClose={() =>
-        onChoose(chosen.box.steps.length > 1 ? chosen.box.id : undefined)
+      log={
+        hasLog(step) && (
+          <StepLog
+            key={`${attempt} ${step.id}`}
+            workload={workload}
+            view={view}
+            step={step}
+          />
+        )
       }
+      action={props.isSelected && leaveButton}
     />
-  );
-}
-
-function StepLog({ workload, view, step }: Props & { step: NodeView }) {
-  const t = useText();
-  const links = useLinks();
-  const { attempt } = view;
-  const [container] = listContainers(step, view.nodes);
-  return (
-    <>
-      <ButtonRow style={{ marginTop: 16 }}>
-        <Typography variant="subtitle2" component="h3">
-          {t('workload.logs.last')}
-        </Typography>
-        <ButtonLink
-          to={links.workload(workload, 'logs', { node: step.id, attempt })}
-          size="small"
-          color="primary"
-        >
-          {t('workload.logs.open')}
-        </ButtonLink>
-      </ButtonRow>
-      <LogTail
-        logRef={{ workload, attempt, nodeId: step.id, container }}
-        message={step.message}
-      />
-    </>
   );
 }

@@ -49,7 +49,7 @@ const useStyles = makeStyles(theme => ({
   },
   name: {
     display: 'block',
-    flex: '1 1 160px',
+    flex: '1 1 110px',
     minWidth: 0,
     fontWeight: 600,
     overflowWrap: 'anywhere',
@@ -57,7 +57,7 @@ const useStyles = makeStyles(theme => ({
   },
   blocked: { flexBasis: '100%', overflowWrap: 'anywhere' },
   time: {
-    minWidth: 88,
+    minWidth: 64,
     marginLeft: 'auto',
     textAlign: 'right',
     color: theme.palette.text.secondary,

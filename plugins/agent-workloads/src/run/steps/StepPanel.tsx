@@ -1,8 +1,6 @@
 import type { ReactNode } from 'react';
-import IconButton from '@material-ui/core/IconButton';
 import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
-import CloseIcon from '@material-ui/icons/Close';
 import type {
   GateState,
   NodeView,
@@ -23,10 +21,12 @@ import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
 import { getStepTitle } from '../../shared/format/stepTitle';
 
 const useStyles = makeStyles(theme => ({
-  message: { marginTop: theme.spacing(2), overflowWrap: 'anywhere' },
+  message: { margin: theme.spacing(1.5, 2, 0), overflowWrap: 'anywhere' },
+  log: { borderBottom: `1px solid ${theme.palette.divider}` },
+  facts: { padding: theme.spacing(1.5, 2, 2) },
   columns: {
     display: 'grid',
-    gridTemplateColumns: 'repeat(auto-fit, minmax(320px, 1fr))',
+    gridTemplateColumns: 'repeat(auto-fit, minmax(min(260px, 100%), 1fr))',
     gap: theme.spacing(3),
     marginTop: theme.spacing(2),
   },
@@ -56,9 +56,9 @@ type Props = {
   gate?: GateState;
   answers?: string;
   gateLink?: string;
-  /** The end of its log. */
   log?: ReactNode;
-  onClose(): void;
+  /** A button beside the title. */
+  action?: ReactNode;
 };
 
 const SEVERITIES: ReadonlyMap<Tone, 'error' | 'warning'> = new Map([
@@ -76,7 +76,7 @@ export const StepPanel = ({
   answers,
   gateLink,
   log,
-  onClose,
+  action,
 }: Props) => {
   const t = useText();
   const classes = useStyles();
@@ -87,6 +87,7 @@ export const StepPanel = ({
   return (
     <Section
       title={getStepTitle(step)}
+      flush
       aside={
         <>
           {gateLink && (
@@ -94,17 +95,10 @@ export const StepPanel = ({
               {t('workload.node.openGate')}
             </ButtonLink>
           )}
-          <IconButton
-            size="small"
-            onClick={onClose}
-            aria-label={t('workload.node.close')}
-          >
-            <CloseIcon fontSize="small" />
-          </IconButton>
+          {action}
         </>
       }
     >
-      <StepFacts step={step} gate={gate} />
       {step.suspend && step.startedAt && !step.finishedAt && (
         <WaitNotice {...step.suspend} />
       )}
@@ -121,25 +115,28 @@ export const StepPanel = ({
           {message}
         </Notice>
       )}
-      {log}
-      {!step.suspend?.beforeStart && (
-        <div className={classes.columns}>
-          <Parameters
-            title={t('workload.node.inputs')}
-            none={t('workload.node.noInputs')}
-            items={step.inputs ?? []}
-          />
-          <Parameters
-            title={t('workload.node.outputs')}
-            none={t(
-              step.finishedAt
-                ? 'workload.node.noOutputs'
-                : 'workload.node.noOutputsYet',
-            )}
-            items={step.outputs ?? []}
-          />
-        </div>
-      )}
+      {log && <div className={classes.log}>{log}</div>}
+      <div className={classes.facts}>
+        <StepFacts step={step} gate={gate} />
+        {!step.suspend?.beforeStart && (
+          <div className={classes.columns}>
+            <Parameters
+              title={t('workload.node.inputs')}
+              none={t('workload.node.noInputs')}
+              items={step.inputs ?? []}
+            />
+            <Parameters
+              title={t('workload.node.outputs')}
+              none={t(
+                step.finishedAt
+                  ? 'workload.node.noOutputs'
+                  : 'workload.node.noOutputsYet',
+              )}
+              items={step.outputs ?? []}
+            />
+          </div>
+        )}
+      </div>
     </Section>
   );
 };
@@ -173,6 +170,7 @@ function WaitNotice({
 
 function StepFacts({ step, gate }: Pick<Props, 'step' | 'gate'>) {
   const t = useText();
+  const images = (step.pod?.containers ?? []).filter(({ image }) => image);
   return (
     <Definitions
       items={[
@@ -187,6 +185,16 @@ function StepFacts({ step, gate }: Pick<Props, 'step' | 'gate'>) {
         [t('workload.node.tries'), step.attempts],
         [t('workload.node.name'), step.title && step.displayName],
         [t('workload.node.template'), step.templateName],
+        [t('workload.node.pod'), step.pod?.name],
+        ...images.map(
+          ({ name, image }) =>
+            [
+              name === 'main'
+                ? t('workload.node.image')
+                : t('workload.node.imageOf', { container: name }),
+              image,
+            ] as const,
+        ),
       ]}
     />
   );

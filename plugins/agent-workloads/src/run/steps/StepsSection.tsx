@@ -7,9 +7,11 @@ import {
   useState,
 } from 'react';
 import Dialog from '@material-ui/core/Dialog';
-import type {
-  AttemptView,
-  WorkloadDetail,
+import { makeStyles } from '@material-ui/core/styles';
+import {
+  type AttemptView,
+  isFinalPhase,
+  type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Section } from '../../shared/components/Section';
 import { useText } from '../../shared/hooks/useText';
@@ -24,6 +26,7 @@ import { StepGraphView } from './StepGraphView';
 import { StepList } from './StepList';
 import { StepProgress } from './StepProgress';
 import { StepsToolbar } from './StepsToolbar';
+import { useFollowedStep } from './useFollowedStep';
 import { useGateStates } from './useGateStates';
 import { useStepsView } from './useStepsView';
 import { getStepTitle } from '../../shared/format/stepTitle';
@@ -31,7 +34,21 @@ import { getStepTitle } from '../../shared/format/stepTitle';
 /** With fewer steps, people need no search. */
 const SEARCH_THRESHOLD = 12;
 
-/** The steps of a run as a drawing or a list, with details of the chosen one. */
+const useStyles = makeStyles(theme => ({
+  // The details go below the steps where the host leaves too little room for both.
+  columns: {
+    display: 'flex',
+    flexWrap: 'wrap',
+    alignItems: 'flex-start',
+    columnGap: theme.spacing(2),
+    '& > *': { minWidth: 0 },
+  },
+  list: { flex: '1 1 360px' },
+  graph: { flex: '75 1 360px' },
+  details: { flex: '100 1 520px' },
+}));
+
+/** The steps of a run as a drawing or a list, and beside them the log and details of the selected or current one. */
 export const StepsSection = (props: {
   workload: WorkloadDetail;
   view: AttemptView;
@@ -40,7 +57,11 @@ export const StepsSection = (props: {
   const { nodes, attempt } = view;
   const t = useText();
   const [isFull, setFull] = useState(false);
-  const [viewMode, setViewMode] = useStepsView();
+  const classes = useStyles();
+  const isJob = workload.connection !== undefined;
+  const [preferredView, setViewMode] = useStepsView(isJob);
+  const isSingle = nodes.length === 1;
+  const viewMode = isSingle ? 'list' : preferredView;
   const steps = useMemo(() => toStepBoxes(nodes), [nodes]);
   const gates = useGateStates(workload, attempt);
   const [id, select] = useSelection('node', attempt);
@@ -52,12 +73,11 @@ export const StepsSection = (props: {
   // A section above shows some failed steps, so only a click here scrolls away from those.
   const scrolls =
     id === clickedId || listShownFailures(view).every(step => step.id !== id);
-  const currentId = useMemo(
-    () => findCurrentStep(view, gates)?.id,
-    [view, gates],
-  );
-  const chosen = findChosen(steps, view, id);
-  const chosenId = chosen?.step?.id ?? chosen?.box.id;
+  const current = useMemo(() => findCurrentStep(view, gates), [view, gates]);
+  const followed = useFollowedStep(view, current, isJob);
+  const selected = findChosen(steps, view, id);
+  const chosen = selected ?? findChosen(steps, view, followed?.id);
+  const chosenId = selected?.step?.id ?? selected?.box.id;
   // Keep this callback stable. Otherwise up to a thousand boxes would render again.
   const latest = useRef({ chosenId, setId });
   useEffect(() => {
@@ -74,7 +94,10 @@ export const StepsSection = (props: {
       view={view}
       chosen={chosen}
       gates={gates}
-      scrolls={scrolls}
+      isSelected={selected !== undefined}
+      canFollow={!isFinalPhase(view.phase) && followed !== undefined}
+      listsMembers={viewMode !== 'list' || !chosen.step}
+      scrolls={selected !== undefined && scrolls}
       onChoose={setId}
     />
   );
@@ -109,8 +132,8 @@ export const StepsSection = (props: {
             steps={steps}
             gates={gates}
             direction={viewMode}
-            chosen={chosen?.box.id}
-            current={currentId}
+            chosen={selected?.box.id}
+            current={(followed ?? current)?.id}
             maxHeight={maxHeight}
             onChoose={toggle}
           />
@@ -123,36 +146,44 @@ export const StepsSection = (props: {
       title={t('workload.graph.title')}
       flush
       aside={
-        <>
-          {view.archived && t('workload.graph.archived')}
+        !isSingle && (
           <StepsToolbar
             view={viewMode}
             onView={setViewMode}
             full={full}
             onFull={setFull}
           />
-        </>
+        )
       }
     >
       {content}
     </Section>
   );
+  const renderColumns = (section: ReactNode, aside: ReactNode) => (
+    <div className={classes.columns}>
+      <div className={viewMode === 'list' ? classes.list : classes.graph}>
+        {section}
+      </div>
+      {aside && <div className={classes.details}>{aside}</div>}
+    </div>
+  );
   return (
     <>
       {/* Its button gets the focus back after the full screen. */}
-      {renderSection(false, !isFull && renderContent('60vh'))}
-      {!isFull && details}
+      {renderColumns(
+        renderSection(false, !isFull && renderContent('60vh')),
+        !isFull && details,
+      )}
       <Dialog
         fullScreen
         open={isFull}
         onClose={() => setFull(false)}
         PaperProps={{ 'aria-label': t('workload.graph.title') }}
       >
-        {renderSection(
-          true,
-          renderContent(details ? '50vh' : 'calc(100vh - 130px)'),
+        {renderColumns(
+          renderSection(true, renderContent('calc(100vh - 130px)')),
+          details,
         )}
-        {details}
       </Dialog>
     </>
   );

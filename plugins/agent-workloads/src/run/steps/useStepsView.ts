@@ -10,8 +10,10 @@ export type StepsView = Direction | 'list';
 export const STEPS_VIEWS: readonly StepsView[] = ['right', 'down', 'list'];
 const KEY = 'agent-workloads.steps';
 
-/** The view that the user chose in this browser, or else one that fits the screen. */
-export function useStepsView(): [StepsView, (view: StepsView) => void] {
+/** The view that the user chose in this browser, or else a list for jobs and phones. */
+export function useStepsView(
+  isJob: boolean,
+): [StepsView, (view: StepsView) => void] {
   const narrow = useMediaQuery<Theme>(theme => theme.breakpoints.down('xs'), {
     noSsr: true,
   });
@@ -21,5 +23,5 @@ export function useStepsView(): [StepsView, (view: StepsView) => void] {
     setStoredItem(KEY, view);
   };
   const stored = STEPS_VIEWS.find(view => view === chosen);
-  return [stored ?? (narrow ? 'list' : 'right'), choose];
+  return [stored ?? (narrow || isJob ? 'list' : 'right'), choose];
 }

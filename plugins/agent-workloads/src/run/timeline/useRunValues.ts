@@ -28,7 +28,14 @@ export function useRunValues(
   return {
     message: record?.message,
     inputs: new Map([
-      [t('launch.field.objective.title'), objective],
+      [
+        t(
+          `launch.field.${
+            workload.connection ? 'runTitle' : 'objective'
+          }.title`,
+        ),
+        objective,
+      ],
       [t('launch.field.targetUrls.title'), targetUrls.join('\n')],
       ...Object.entries(parameters),
       ...withDefaults.map(({ name, value = '' }) => [name, value] as const),

@@ -19,9 +19,10 @@ export const NotFound = (props: {
   const { to, label } = props.list;
   const { cluster, namespace, name } = props.resource;
   const environments = useEnvironments().data;
-  // Only a complete list proves that the environment was removed.
+  // Only a complete list proves that the environment was removed. A team without any has connected namespaces.
   const isRemoved =
     environments?.incomplete.length === 0 &&
+    environments.items.length > 0 &&
     environments.items.every(
       each => each.cluster !== cluster || each.namespace !== namespace,
     );

@@ -1,0 +1,102 @@
+import { act, screen, waitFor, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
+import type {
+  NodeView,
+  WorkloadDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { anAttempt } from '../../dev/examples';
+import { anOutsideRun, OUTSIDE_RUN } from '../../dev/outsideRun';
+import { RecordedPortal } from '../../dev/RecordedPortal';
+import { expectNoA11yProblems, renderPages } from '../__testUtils__';
+
+const RUNNING = { phase: 'Running', state: 'Running' } as const;
+
+function mockSteps(phases: Record<string, NodeView['phase']>) {
+  const containers = [
+    { name: 'main', image: 'node:22' },
+    { name: 'db', image: 'postgres:17' },
+  ];
+  const nodes = Object.entries(phases).map(
+    ([id, phase]): NodeView => ({
+      id,
+      name: `run.${id}`,
+      displayName: id,
+      type: 'Pod',
+      phase,
+      children: [],
+      pod: { name: `run-${id}-42`, containers },
+    }),
+  );
+  jest
+    .spyOn(RecordedPortal.prototype, 'getAttempt')
+    .mockResolvedValue(
+      anAttempt(Date.now(), { ...RUNNING, nodes, workflowName: 'deploy-1' }),
+    );
+}
+
+async function renderJob(tab: string, change: Partial<WorkloadDetail> = {}) {
+  jest
+    .spyOn(RecordedPortal.prototype, 'readLog')
+    .mockImplementation(async function* read({ nodeId, container }) {
+      yield `log of ${nodeId} in ${container}\n`;
+    });
+  const outsideRun = anOutsideRun({ gate: { state: 'Approved' } });
+  Object.assign(outsideRun.workload, RUNNING, { external: undefined }, change);
+  const { signals } = await renderPages(`${OUTSIDE_RUN}/${tab}`, {
+    outsideRun,
+  });
+  return () => act(() => signals.send({ uid: outsideRun.workload.uid }));
+}
+
+const expectLog = (text: string) =>
+  waitFor(() => expect(screen.getByRole('log')).toHaveTextContent(text));
+const click = async (name: RegExp) =>
+  userEvent.click(await screen.findByRole('button', { name }));
+
+beforeEach(() => localStorage.clear());
+afterEach(() => jest.restoreAllMocks());
+
+it('follows the current step, and stays with a selected one', async () => {
+  mockSteps({ build: 'Running', test: 'NotStarted' });
+  const signal = await renderJob('overview');
+  await expectLog('log of build in main');
+  mockSteps({ build: 'Succeeded', test: 'Running' });
+  signal();
+  await expectLog('log of test in main');
+  await click(/^build Completed/);
+  await expectLog('log of build in main');
+  await click(/^Follow the run/);
+  await expectLog('log of test in main');
+});
+
+it('shows the pod, images and containers of a single step, without buttons for a graph', async () => {
+  mockSteps({ build: 'Running' });
+  await renderJob('overview', { usualDurationSeconds: 240 });
+  const panel = await screen.findByRole('region', { name: 'build' });
+  expect(panel).toHaveTextContent(
+    'Podrun-build-42Imagenode:22Image of dbpostgres:17',
+  );
+  const select = within(panel).getByLabelText('Container');
+  expect(select).toHaveTextContent(/^main \(the step itself\)db$/);
+  await userEvent.selectOptions(select, 'db');
+  await expectLog('log of build in db');
+  await expectNoA11yProblems(panel);
+  const steps = screen.getByRole('region', { name: 'Steps' });
+  expect(within(steps).getAllByRole('button')).toHaveLength(1);
+  expect(screen.getByText(/^usually takes 4.min$/)).toBeVisible();
+});
+
+it('names the Workflow in Details, and has no YAML', async () => {
+  mockSteps({ build: 'Running' });
+  const argoUrl = 'https://argo.example.com/workflows/shop/deploy-1';
+  await renderJob('details', {
+    connection: { ...anOutsideRun().workload.connection, argoUrl },
+  });
+  const about = await screen.findByRole('region', { name: 'About' });
+  await waitFor(() => expect(about).toHaveTextContent('Workflowdeploy-1'));
+  expect(within(about).getByRole('link', { name: /Argo/ })).toHaveAttribute(
+    'href',
+    argoUrl,
+  );
+  expect(screen.queryByText('YAML')).toBeNull();
+});
