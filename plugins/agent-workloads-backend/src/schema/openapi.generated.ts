@@ -2517,7 +2517,7 @@ export const spec = {
             "name": "q",
             "in": "query",
             "allowReserved": true,
-            "description": "Returns only workloads whose name or objective contains this text, or that have an Argo Workflow or a pod with this name. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title.",
+            "description": "Returns only workloads whose name or objective contains this text, or that have an Argo Workflow or a pod with this name. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked.",
             "schema": {
               "type": "string",
               "maxLength": 200
@@ -7932,6 +7932,13 @@ export const spec = {
             },
             "description": "Up to 64 values that the attempt runs with, with secrets masked. Those that are empty, longer than 1,000 characters or read from a ConfigMap are omitted. Only in a list with `withParameters`, in a connected namespace, and with the permission `agentworkload.artifact.read`."
           },
+          "ruleParameters": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "The names of the parameters by which approval rules matched the attempt's gates. They come first in `parameters`, and are only present with it."
+          },
           "connection": {
             "type": "object",
             "description": "Present if the workload runs a team's existing Argo workflow, in a namespace listed in `agentWorkloads.connectedNamespaces`.",
@@ -9544,6 +9551,20 @@ export const spec = {
               "$ref": "#/components/schemas/Parameter"
             },
             "description": "The parameters of the run, including the defaults that Argo used."
+          },
+          "ruleParameters": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "The names of the parameters by which approval rules matched the gate."
+          },
+          "replacedDefaults": {
+            "type": "array",
+            "items": {
+              "$ref": "#/components/schemas/Parameter"
+            },
+            "description": "The template's current defaults for those `parameters` that have another value. Only while the gate waits, and in a connected namespace."
           },
           "outputs": {
             "type": "array",

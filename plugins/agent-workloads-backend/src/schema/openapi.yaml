@@ -706,7 +706,7 @@ paths:
         - { name: mine, in: query, allowReserved: true, description: 'If true, returns only workloads whose latest attempt the caller started, or that the caller or one of their groups owns.', schema: { type: boolean } }
         - { name: startedByMe, in: query, allowReserved: true, description: "If true, returns only workloads whose latest attempt the caller started, and runs that they submitted in Argo, according to its labels.", schema: { type: boolean } }
         - { name: waitingForMe, in: query, allowReserved: true, description: "If true, returns only workloads with a waiting gate that the caller can decide. If false, only those with a waiting gate that the caller can't decide.", schema: { type: boolean } }
-        - { name: q, in: query, allowReserved: true, description: "Returns only workloads whose name or objective contains this text, or that have an Argo Workflow or a pod with this name. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title.", schema: { type: string, maxLength: 200 } }
+        - { name: q, in: query, allowReserved: true, description: "Returns only workloads whose name or objective contains this text, or that have an Argo Workflow or a pod with this name. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked.", schema: { type: string, maxLength: 200 } }
         - { name: withParameters, in: query, allowReserved: true, description: 'If true, the workloads of connected namespaces have their `parameters`.', schema: { type: boolean } }
         - { name: sort, in: query, allowReserved: true, description: The field to sort by. A leading `-` sorts in descending order., schema: { type: string, enum: [created, -created, name, -name, owner, -owner, pipeline, -pipeline, state, -state, deadline, -deadline], default: -created } }
         - { name: cursor, in: query, allowReserved: true, description: The `nextCursor` of the previous page. Omit it to get the first page., schema: { type: string, maxLength: 1024 } }
@@ -2152,6 +2152,7 @@ components:
         batch: { type: string, description: 'The ID of the batch that launched the workload, if any.' }
         schedule: { type: string, description: 'The name of the schedule that launched the workload, if any.' }
         parameters: { type: array, items: { $ref: '#/components/schemas/Parameter' }, description: 'Up to 64 values that the attempt runs with, with secrets masked. Those that are empty, longer than 1,000 characters or read from a ConfigMap are omitted. Only in a list with `withParameters`, in a connected namespace, and with the permission `agentworkload.artifact.read`.' }
+        ruleParameters: { type: array, items: { type: string }, description: "The names of the parameters by which approval rules matched the attempt's gates. They come first in `parameters`, and are only present with it." }
         connection:
           type: object
           description: "Present if the workload runs a team's existing Argo workflow, in a namespace listed in `agentWorkloads.connectedNamespaces`."
@@ -2627,6 +2628,8 @@ components:
               step: { type: string, description: "The group's name with the groups around it, such as `region(0:eu) / release`." }
               parameters: { type: array, description: The input parameters that Argo resolved for the group., items: { $ref: '#/components/schemas/Parameter' } }
         parameters: { type: array, items: { $ref: '#/components/schemas/Parameter' }, description: 'The parameters of the run, including the defaults that Argo used.' }
+        ruleParameters: { type: array, items: { type: string }, description: The names of the parameters by which approval rules matched the gate. }
+        replacedDefaults: { type: array, items: { $ref: '#/components/schemas/Parameter' }, description: "The template's current defaults for those `parameters` that have another value. Only while the gate waits, and in a connected namespace." }
         outputs:
           type: array
           description: The outputs of earlier steps, nearest first.

@@ -2617,6 +2617,8 @@ export interface components {
             schedule?: string;
             /** @description Up to 64 values that the attempt runs with, with secrets masked. Those that are empty, longer than 1,000 characters or read from a ConfigMap are omitted. Only in a list with `withParameters`, in a connected namespace, and with the permission `agentworkload.artifact.read`. */
             parameters?: components["schemas"]["Parameter"][];
+            /** @description The names of the parameters by which approval rules matched the attempt's gates. They come first in `parameters`, and are only present with it. */
+            ruleParameters?: string[];
             /** @description Present if the workload runs a team's existing Argo workflow, in a namespace listed in `agentWorkloads.connectedNamespaces`. */
             connection?: {
                 /** @description The run's page in Argo's UI, if one is configured. */
@@ -3287,6 +3289,10 @@ export interface components {
             }[];
             /** @description The parameters of the run, including the defaults that Argo used. */
             parameters: components["schemas"]["Parameter"][];
+            /** @description The names of the parameters by which approval rules matched the gate. */
+            ruleParameters?: string[];
+            /** @description The template's current defaults for those `parameters` that have another value. Only while the gate waits, and in a connected namespace. */
+            replacedDefaults?: components["schemas"]["Parameter"][];
             /** @description The outputs of earlier steps, nearest first. */
             outputs: {
                 /** @description The Argo node ID of the step, which identifies it within its run. */
@@ -6471,7 +6477,7 @@ export interface operations {
                 startedByMe?: boolean;
                 /** @description If true, returns only workloads with a waiting gate that the caller can decide. If false, only those with a waiting gate that the caller can't decide. */
                 waitingForMe?: boolean;
-                /** @description Returns only workloads whose name or objective contains this text, or that have an Argo Workflow or a pod with this name. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title. */
+                /** @description Returns only workloads whose name or objective contains this text, or that have an Argo Workflow or a pod with this name. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked. */
                 q?: string;
                 /** @description If true, the workloads of connected namespaces have their `parameters`. */
                 withParameters?: boolean;

@@ -4,6 +4,7 @@ import type { LoadedConfig } from '../config/loadConfig';
 import type { Edges } from './edges';
 import type { EnvironmentSource } from '../api/inventory/Environments';
 import type { PipelineCheck } from '../api/inventory/PipelineCheck';
+import { LiveSearchValues } from '../api/workloads/LiveSearchValues';
 import { LiveWorkloads } from '../api/workloads/LiveWorkloads';
 import { GroupMembership } from '../api/gates/GroupMembership';
 import { withReadAuthCache } from '../api/permissions/withReadAuthCache';
@@ -150,6 +151,8 @@ function withSettings({ backstage, db, config, edges }: CoreOptions) {
   ];
   return {
     ...backstage,
+    /** The secrets in app-config. `getSecrets` adds those of a namespace. */
+    configSecrets: secrets,
     clusterClients,
     artifactStores,
     policy,
@@ -184,6 +187,7 @@ function withSettings({ backstage, db, config, edges }: CoreOptions) {
 function withStores(base: ReturnType<typeof withSettings>) {
   const { db, clock, config } = base;
   const restores = new RestoreGuard({ ...base, clusters: base.clusterClients });
+  const history = new DatabaseHistory(db, base.configSecrets);
   const usageStore = new UsageStore(db);
   const wakeUps = new WakeUpStore(base);
   const execution: ExecutionServices = {
@@ -204,7 +208,8 @@ function withStores(base: ReturnType<typeof withSettings>) {
     usageStore,
     autoApprovals: new AutoApprovalStore(db, restores),
     gateEvaluations: new GateEvaluationStore(db),
-    history: new DatabaseHistory(db),
+    history,
+    liveSearchValues: new LiveSearchValues(history, base.configSecrets),
     launchKeys: new LaunchKeyStore(db),
     objections: new ObjectionStore(db),
     policyChanges: new PolicyChangeStore(db),

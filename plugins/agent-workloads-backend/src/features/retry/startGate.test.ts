@@ -73,6 +73,36 @@ it('holds a matching run until somebody else approves, and then restarts its dea
   expect(context.problem).toBeUndefined();
 });
 
+it('names the values that a rule matched, and the masked defaults that a run replaced', async () => {
+  const toList = (values: Record<string, string>) =>
+    Object.entries(values).map(([name, value]) => ({ name, value }));
+  const large = {
+    ...START_RULE,
+    name: 'large',
+    match: { template: ['deploy'], parameters: { scale: ['1'] } },
+  };
+  const defaults = { scale: '500', password: 'hunter2', env: 'staging' };
+  const { call, launch } = await startJob({
+    connection: { approvalRules: [large, START_RULE] },
+    spec: { arguments: { parameters: toList(defaults) } },
+  });
+  const job = await launch('tiles', {
+    scale: '500',
+    password: 'swordfish',
+    env: 'production',
+  });
+
+  const list = await call('get', '/workloads?withParameters=true&q=tiles');
+  const [row] = list.body.items;
+  expect(row.ruleParameters).toEqual(['env']);
+  expect(row.parameters[0]).toEqual({ name: 'env', value: 'production' });
+  const gate = await job.get('/attempts/1/gates/start_1').expect(200);
+  expect(gate.body.context).toMatchObject({
+    ruleParameters: ['env'],
+    replacedDefaults: toList({ password: '***', env: 'staging' }),
+  });
+});
+
 it('starts other runs at once, and gives their gates no beforeStart rule', async () => {
   const job = await startJob({
     connection,

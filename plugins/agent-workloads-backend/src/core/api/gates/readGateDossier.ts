@@ -28,6 +28,8 @@ import { type AttemptSnapshot } from '../workloads/AttemptReader';
 import { type RunFiles } from '../../storage/runFiles/RunFiles';
 import { listNewerRuns } from './listNewerRuns';
 import { listPreviousAttempts } from './listPreviousAttempts';
+import { listReplacedDefaults } from './listReplacedDefaults';
+import { listRuleParameters } from '../../domain/rules/approval/listRuleParameters';
 
 /** What an approver sees of a gate. Throws unless the caller may read the run's artifacts. */
 export async function readGateDossier(
@@ -72,6 +74,13 @@ export async function buildGateDossier(
   const isWaiting = gate.state === 'Waiting';
   const otherRuns =
     shown && isWaiting && (await listNewerRuns(context, snapshot, found.gate));
+  const ruleParameters = listRuleParameters(
+    [found.gate],
+    context.clusters.get(ref.cluster)?.connections.get(ref.namespace),
+  );
+  // Only today's defaults are known, and they say nothing about an earlier decision.
+  const replacedDefaults =
+    shown && isWaiting ? await listReplacedDefaults(context, snapshot) : [];
   const previousAttempts = isWaiting
     ? await listPreviousAttempts(context, snapshot, {
         withDetails: !options?.skipFiles,
@@ -81,7 +90,12 @@ export async function buildGateDossier(
     gate,
     ...toDossierContent(dossier, objected, { isEnded }, request),
     ...(shown && {
-      context: { ...shown, ...otherRuns },
+      context: {
+        ...shown,
+        ...otherRuns,
+        ...(ruleParameters.length > 0 && { ruleParameters }),
+        ...(replacedDefaults.length > 0 && { replacedDefaults }),
+      },
       questions: shown.suspend?.questions ?? [],
     }),
     ...(previousAttempts.length > 0 && { previousAttempts }),

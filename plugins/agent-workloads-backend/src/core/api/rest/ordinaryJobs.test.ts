@@ -1,5 +1,6 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
+import { agentWorkloadArtifactReadPermission } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import request from 'supertest';
 import { anEnvironment, aTemplate } from '../../../testUtils';
 import { aConnectedNamespace } from '../../../testUtils/aConnectedNamespace';
@@ -7,6 +8,7 @@ import type { Workflow } from '../../domain/argo/types';
 import { reconcile } from '../../reconciler/reconcile';
 import { startApi } from '../../wiring/__testUtils__/startApi';
 
+const RESOURCE_TYPE = agentWorkloadArtifactReadPermission.resourceType;
 const KEY = { namespace: 'demo', name: 'nightly' };
 /** Only the name of a step's input says that this is a secret. */
 const PASSED_ON = 'Zq81xLw0Zq81xLw0';
@@ -153,6 +155,41 @@ it("searches Argo's title without its secrets, and only for those who may see va
   await denyValues();
   expect(await count('billing')).toEqual([0, 0]);
   expect(await count('nightly-1')).toEqual([1, 1]);
+});
+
+it('finds a run by its unmasked values, also after Argo has deleted the Workflow', async () => {
+  for (const change of [() => {}, deleteWorkflow]) {
+    change();
+    expect(await count('BILL')).toEqual([1, 1]);
+    expect(await count('yes')).toEqual([1, 1]);
+    for (const text of ['hunter', 'Zq81', 'billing yes', 'b_lling'])
+      expect([text, await count(text)]).toEqual([text, [0, 0]]);
+  }
+});
+
+it('counts a value only where a conditional permission shows it', async () => {
+  const totalsFor = async (namespace: string) => {
+    api.decisions['agentworkload.artifact.read'] = {
+      result: AuthorizeResult.CONDITIONAL,
+      pluginId: 'agent-workloads',
+      resourceType: RESOURCE_TYPE,
+      conditions: {
+        rule: 'IN_NAMESPACE',
+        resourceType: RESOURCE_TYPE,
+        params: { namespaces: [namespace] },
+      },
+    };
+    await api.forget();
+    return Promise.all(
+      [false, true].map(
+        async archived =>
+          (await call('get', `/workloads?archived=${archived}&q=yes`)).body
+            .total,
+      ),
+    );
+  };
+  expect(await totalsFor('demo')).toEqual([1, 1]);
+  expect(await totalsFor('other')).toEqual([0, 0]);
 });
 
 it('names the label that a template gives its runs', async () => {

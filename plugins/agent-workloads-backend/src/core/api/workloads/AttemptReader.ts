@@ -52,6 +52,8 @@ import {
 import { listPassedGates } from '../../domain/run/start/listPassedGates';
 import { getRunScope } from '../../domain/run/scope';
 import { withArchivedGates } from '../../domain/gate/gateWindow';
+import { listTemplateParameters } from '../../domain/pipeline/connected/templateParameters';
+import type { RunParameter } from '../../domain/run/runParameters';
 import type { RunOutputs } from '../../domain/run/readRunOutputs';
 import type { Submission } from '../../domain/run/readSubmission';
 import type { RunTrace } from '../../domain/run/runTrace';
@@ -99,6 +101,8 @@ export interface AttemptSnapshot {
   files: RunFolder | undefined;
   /** What it runs with, unmasked. */
   values(): LastAttempt;
+  /** Set while Argo has the Workflow of a connected run. The defaults that its template has today, unmasked. */
+  listDefaults?(): RunParameter[];
   /** What it produced, unmasked. */
   outputs?: RunOutputs;
   /** Set if the attempt was retried. Argo's logs and files of these nodes are no longer its own. */
@@ -284,6 +288,16 @@ function buildLiveAttempt(
       trace: run.trace,
     },
     values: () => ({ spec, parameters: run.listParameters() }),
+    // Argo's stored copy of the template has the run's values in place of the defaults.
+    ...(template &&
+      kind.usesConnection &&
+      workflow.spec.workflowTemplateRef && {
+        listDefaults: () =>
+          listTemplateParameters({ spec: template }).map(parameter => ({
+            name: parameter.name,
+            value: parameter.default,
+          })),
+      }),
     outputs: run.readOutputs(),
     ...(!run.ended &&
       !describeConnectionChange({ kind, connection }) && {

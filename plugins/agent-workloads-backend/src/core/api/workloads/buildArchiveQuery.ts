@@ -55,12 +55,12 @@ export function buildArchiveQuery(
     ...(query.waitingForMe === undefined ? [] : [{ anyOf: [] }]),
     ...(caller.readable.filter ? [caller.readable.filter] : []),
   ];
-  const titles = caller.values
+  const withValues = caller.values
     ? caller.values.filter ?? { allOf: [] }
     : { anyOf: [] };
   return {
     filter: { allOf },
-    ...(query.q && { search: { ...parseSearch(query.q), titles } }),
+    ...(query.q && { search: { ...parseSearch(query.q), withValues } }),
     kubernetesId: query.kubernetesId,
     cronWorkflow: query.cronWorkflow,
     isGateless: query.gateless,

@@ -1,4 +1,5 @@
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { listRuleParameters } from '../../domain/rules/approval/listRuleParameters';
 import { listSecretValues } from '../../domain/run/masking/listSecretValues';
 import { listStepValues } from '../../domain/run/masking/runSecrets';
 import {
@@ -16,18 +17,19 @@ const MAX_VALUES = 64;
 /** A longer one is a document, which no row can show. */
 const MAX_VALUE_LENGTH = 1000;
 
-type Services = Pick<CoreServices, 'getSecrets' | 'history'>;
+type Services = Pick<CoreServices, 'clusters' | 'getSecrets' | 'history'>;
+type RowValues = Pick<WorkloadSummary, 'parameters' | 'ruleParameters'>;
 
 /**
  * The masked parameters of each connected run on a page, in the same order. It reads no files, and the archive at most
  * once: `history.get` batches its queries. `records` are those of the rows, if they come from the archive.
  */
 export function listRowValues(
-  { getSecrets, history }: Services,
+  { clusters, getSecrets, history }: Services,
   rows: readonly WorkloadSnapshot[],
   permitted: AllowedWorkloads,
   records: readonly AttemptRecord[] = [],
-): Promise<Array<WorkloadSummary['parameters']>> {
+): Promise<Array<RowValues | undefined>> {
   const secretsByPlace = new Map<string, Promise<string[]>>();
   const readSecrets = ({ resource }: WorkloadSnapshot) => {
     const place = `${resource.cluster}/${resource.namespace}`;
@@ -45,7 +47,15 @@ export function listRowValues(
           ? undefined
           : records[index] ??
             (await history.get({ clusterUid, workloadUid: uid, attempt }));
-        return showValues(row, record, await readSecrets(row));
+        const ruleParameters = listRuleParameters(
+          row.status.gates ?? [],
+          clusters.get(resource.cluster)?.connections.get(resource.namespace),
+        );
+        const secrets = await readSecrets(row);
+        return {
+          parameters: showValues(row, record, secrets, ruleParameters),
+          ...(ruleParameters.length > 0 && { ruleParameters }),
+        };
       } catch {
         // The list works without values, and the run's page says why they are missing.
         return undefined;
@@ -58,6 +68,7 @@ function showValues(
   { spec, workflow }: WorkloadSnapshot,
   record: AttemptRecord | undefined,
   secrets: readonly string[],
+  first: readonly string[],
 ): WorkloadSummary['parameters'] {
   const chosen = Object.entries(spec.orchestration.parameters ?? {}).map(
     ([name, value]) => ({ name, value }),
@@ -78,6 +89,9 @@ function showValues(
       const text = source ? undefined : toText(value);
       return text && text.length <= MAX_VALUE_LENGTH ? { name, text } : [];
     })
+    .sort(
+      (a, b) => Number(first.includes(b.name)) - Number(first.includes(a.name)),
+    )
     .slice(0, MAX_VALUES)
     .map(({ name, text }) => ({ name, value: mask(text, name) }));
 }

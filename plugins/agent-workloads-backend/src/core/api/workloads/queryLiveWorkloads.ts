@@ -227,11 +227,12 @@ function buildRowFilters(
 
 function createSearchFilter(
   input: string,
-  { caller: { values } }: ViewContext,
+  { caller: { values }, getSearchValues }: ViewContext,
 ): Filter {
   const { text, workflowNames, attempts } = parseSearch(input);
   const needle = toSearchText(text);
-  return ({ resource, spec, attempt, workflow }) => {
+  return snapshot => {
+    const { resource, spec, attempt, workflow } = snapshot;
     const { workflowRef } = spec.orchestration;
     const isNamed = workflowRef
       ? workflowNames.includes(workflowRef.name)
@@ -244,8 +245,8 @@ function createSearchFilter(
         toSearchText(each).includes(needle),
       ) ||
       Boolean(
-        workflow &&
-          readSearchTitle(workflow)?.includes(needle) &&
+        ((workflow && readSearchTitle(workflow)?.includes(needle)) ||
+          getSearchValues?.(snapshot).includes(needle)) &&
           values?.includes(resource),
       )
     );

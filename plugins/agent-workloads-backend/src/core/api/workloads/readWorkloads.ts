@@ -93,10 +93,15 @@ export async function listWorkloads(
       : [];
     return rows.map((snapshot, index) => ({
       ...toWorkloadSummary(snapshot, view),
-      ...(values[index] && { parameters: values[index] }),
+      ...values[index],
     }));
   };
   if (!query.archived) {
+    if (query.q)
+      await context.liveSearchValues.load(
+        liveWorkloads.list.read(view.now).groups,
+        caller.values,
+      );
     const { cronRuns, ...page } = queryLiveWorkloads(
       liveWorkloads.list,
       query,
@@ -404,6 +409,7 @@ function buildViewContext(
     findByWorkflow: (cluster, ref) =>
       liveWorkloads.findByWorkflow(cluster, ref),
     getConnection: ref => findConnection(services, ref),
+    getSearchValues: snapshot => services.liveSearchValues.get(snapshot),
   };
 }
 

@@ -44,6 +44,7 @@ export interface ViewContext {
     namespace: string;
   }): Connection | undefined;
   findByWorkflow?: WorkflowLookup;
+  getSearchValues?(snapshot: WorkloadSnapshot): string;
 }
 
 /** A workload as a row of a list. */

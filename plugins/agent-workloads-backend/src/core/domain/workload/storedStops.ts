@@ -72,10 +72,10 @@ export function mayHaveHeld(
 export const EMERGENCY_STOP_PREFIX = 'Emergency stop: ';
 
 export function describeStop({ scope, by, reason }: StoredStop): string {
-  const environment = `the environment ${scope.namespace}`;
+  const namespace = `the namespace ${scope.namespace}`;
   const what = scope.pipeline
-    ? `the pipeline ${scope.pipeline} in ${environment}`
-    : environment;
+    ? `the pipeline ${scope.pipeline} in ${namespace}`
+    : namespace;
   return `${EMERGENCY_STOP_PREFIX}${by} stopped ${
     scope.namespace ? what : 'all workloads'
   } (“${reason}”)`;

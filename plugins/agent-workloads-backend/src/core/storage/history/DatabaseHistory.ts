@@ -22,10 +22,14 @@ import type {
   RunResult,
 } from './records';
 import { migrate } from './migrate';
+import { listStepValues } from '../../domain/run/masking/runSecrets';
+import { getArchivedKind } from '../../domain/run/runKind';
+import { toSearchValues } from '../../domain/workload/toSearchValues';
 import { isStorable, toStorable } from './storable';
 
 const TABLE = 'attempts';
 const KEY = ['cluster_uid', 'workload_uid', 'attempt'];
+const KEYS_PER_QUERY = 100;
 
 export interface AttemptRow {
   cluster_uid: string;
@@ -54,6 +58,8 @@ export interface AttemptRow {
   finished_at: string | null;
   search: string;
   search_title: string | null;
+  /** Null in old rows. */
+  search_values: string | null;
   cron_workflow: string | null;
   submitter: string | null;
   /** When an ended outside run without a gate finished. */
@@ -78,14 +84,21 @@ const sortKey = (column: SortOrder['column']) =>
 /** The archive in the plugin's database, with one row per attempt. It outlives the objects in the cluster. */
 export class DatabaseHistory {
   readonly #db: Knex;
+  readonly #secrets: readonly string[];
   /** Batches concurrent reads into one query, because thousands of runs are read at startup. */
   readonly #reads = new DataLoader(
     (keys: readonly AttemptKey[]) => this.#getAll(keys),
-    { cache: false, maxBatchSize: 100, batchScheduleFn: setImmediate },
+    {
+      cache: false,
+      maxBatchSize: KEYS_PER_QUERY,
+      batchScheduleFn: setImmediate,
+    },
   );
 
-  constructor(db: Knex) {
+  /** No search finds a run by a value with one of the `secrets`. */
+  constructor(db: Knex, secrets: readonly string[] = []) {
     this.#db = db;
+    this.#secrets = secrets;
   }
 
   /** Migrates the schema, unless Backstage's config skips migrations. */
@@ -98,11 +111,11 @@ export class DatabaseHistory {
   /** Idempotent. A running attempt never replaces an ended one. */
   async upsert(record: AttemptRecord): Promise<void> {
     if (record.attempt === 1) {
-      await writeAttempt(this.#db, record);
+      await writeAttempt(this.#db, record, this.#secrets);
       return;
     }
     await this.#db.transaction(async tx => {
-      await writeAttempt(tx, record);
+      await writeAttempt(tx, record, this.#secrets);
       await selectAttempts(tx, record)
         .where('attempt', '<', record.attempt)
         .where({ newest: true })
@@ -117,8 +130,6 @@ export class DatabaseHistory {
   async #getAll(
     keys: readonly AttemptKey[],
   ): Promise<Array<AttemptRecord | undefined>> {
-    const serializeKey = (key: AttemptKey) =>
-      JSON.stringify([key.clusterUid, key.workloadUid, key.attempt]);
     const rows = await this.#db<AttemptRow>(TABLE).whereIn(
       KEY,
       keys.map(key => [key.clusterUid, key.workloadUid, key.attempt]),
@@ -127,6 +138,35 @@ export class DatabaseHistory {
       rows.map(parseAttemptRow).map(record => [serializeKey(record), record]),
     );
     return keys.map(key => records.get(serializeKey(key)));
+  }
+
+  /** The text of `toSearchValues` for each attempt, without its large record. */
+  async getSearchValues(
+    keys: readonly AttemptKey[],
+  ): Promise<Array<string | undefined>> {
+    const found = new Map<string, string | null>();
+    for (let start = 0; start < keys.length; start += KEYS_PER_QUERY) {
+      const rows = await this.#db<AttemptRow>(TABLE)
+        .select('cluster_uid', 'workload_uid', 'attempt', 'search_values')
+        .whereIn(
+          KEY,
+          keys
+            .slice(start, start + KEYS_PER_QUERY)
+            .map(key => [key.clusterUid, key.workloadUid, key.attempt]),
+        );
+      for (const row of rows) {
+        const {
+          cluster_uid: clusterUid,
+          workload_uid: workloadUid,
+          attempt,
+        } = row;
+        found.set(
+          serializeKey({ clusterUid, workloadUid, attempt }),
+          row.search_values,
+        );
+      }
+    }
+    return keys.map(key => found.get(serializeKey(key)) ?? undefined);
   }
 
   /** Newest attempt first. */
@@ -439,8 +479,12 @@ function selectAttempts(db: Knex, { clusterUid, workloadUid }: AttemptKey) {
 }
 
 /** An existing row keeps its `newest`, which a later attempt may be clearing at this moment. */
-async function writeAttempt(db: Knex, record: AttemptRecord): Promise<void> {
-  const row = toAttemptRow(record);
+async function writeAttempt(
+  db: Knex,
+  record: AttemptRecord,
+  secrets: readonly string[],
+): Promise<void> {
+  const row = toAttemptRow(record, secrets);
   const later = selectAttempts(db, record)
     .where('attempt', '>', record.attempt)
     .select('attempt');
@@ -489,7 +533,14 @@ function buildCursorCondition(
   ];
 }
 
-function toAttemptRow(record: AttemptRecord): Omit<AttemptRow, 'newest'> {
+function serializeKey(key: AttemptKey): string {
+  return JSON.stringify([key.clusterUid, key.workloadUid, key.attempt]);
+}
+
+function toAttemptRow(
+  record: AttemptRecord,
+  secrets: readonly string[],
+): Omit<AttemptRow, 'newest'> {
   const { state, standing = null } = computeStanding({
     ...record.status,
     phase: record.phase,
@@ -519,6 +570,23 @@ function toAttemptRow(record: AttemptRecord): Omit<AttemptRow, 'newest'> {
       toSearchText(listSearchTexts(record.name, record.spec).join('\n')),
     ),
     search_title: record.searchTitle ?? null,
+    search_values: toStorable(
+      toSearchValues(
+        {
+          kind: getArchivedKind(record),
+          spec: record.spec,
+          parameters: record.parameters,
+          listOtherValues: () => [
+            ...listStepValues(record.nodes),
+            ...Object.values(record.trace?.groups ?? {}).flatMap(
+              ({ inputs }) => inputs?.items ?? [],
+            ),
+            ...(record.outputs?.parameters ?? []),
+          ],
+        },
+        secrets,
+      ),
+    ),
     cron_workflow: record.trigger?.cronWorkflow ?? null,
     submitter: record.submitter
       ? toStorable(record.submitter).slice(0, 255)

@@ -465,7 +465,7 @@ function describeHistory(open: () => Promise<History>) {
       }),
     );
     const count = async (text: string) => {
-      const search = { ...parseSearch(text), titles: { anyOf: [] } };
+      const search = { ...parseSearch(text), withValues: { anyOf: [] } };
       return (await history.list({ search, limit: 1 })).total;
     };
     const pod = `${workflowRef.name}-deploy-2837461923`;

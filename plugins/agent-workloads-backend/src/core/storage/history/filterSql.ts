@@ -77,7 +77,7 @@ export function applyFilter(
 /** Derives the names of Workflows from columns that every version has written, so that it also finds old rows. */
 export function applySearch(
   query: Knex.QueryBuilder,
-  { text, attempts, workflowNames, titles }: HistorySearch,
+  { text, attempts, workflowNames, withValues }: HistorySearch,
 ): void {
   if (!isStorable(text)) {
     whereFalse(query);
@@ -93,11 +93,13 @@ export function applySearch(
         toExternalNamePattern(name),
         `%${name}`,
       ]);
-    any.orWhere(titled => {
-      titled.whereRaw("search_title like ? escape '\\'", [
-        `%${escapeLike(toSearchText(text))}%`,
-      ]);
-      applyFilter(titled, titles);
+    any.orWhere(permitted => {
+      const pattern = `%${escapeLike(toSearchText(text))}%`;
+      permitted.whereRaw(
+        "(search_title like ? escape '\\' or search_values like ? escape '\\')",
+        [pattern, pattern],
+      );
+      applyFilter(permitted, withValues);
     });
   });
 }

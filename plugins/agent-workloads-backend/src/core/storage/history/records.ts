@@ -139,8 +139,8 @@ export type SortColumn = (typeof SORT_COLUMNS)[number];
 export type HistorySort = SortColumn | `-${SortColumn}`;
 
 export interface HistorySearch extends Search {
-  /** The runs whose title in Argo may be searched. */
-  titles: HistoryFilter;
+  /** The runs whose parameters and title in Argo may be searched. */
+  withValues: HistoryFilter;
 }
 
 export interface HistoryQuery {
