@@ -16,7 +16,7 @@ import { migrate } from './core/storage/history/migrate';
 import { openEdges } from './core/wiring/edges';
 import { createBackend } from './createBackend';
 import { findSignInProblem } from './core/config/findSignInProblem';
-import { loadConfig } from './core/config/loadConfig';
+import { loadConfig, type LoadedConfig } from './core/config/loadConfig';
 import { loadSigner } from './features/attestation/Signer';
 
 const NOT_CONFIGURED = `Agent Workloads is not configured. Add the section "${CONFIG_ROOT_KEY}" to app-config.yaml; the README of the backend plugin shows an example.`;
@@ -86,8 +86,12 @@ export const agentWorkloadsPlugin = createBackendPlugin({
           disable(reason);
           return;
         }
-        // OPA starts in its own thread, while this one migrates the database and builds the routes.
-        if (policy instanceof RegoPolicyEvaluator) void policy.compile();
+        if (policy instanceof RegoPolicyEvaluator) {
+          // Connected jobs may never reach a gate.
+          if (hasConnections(config)) policy.deferLoading();
+          // OPA starts in its own thread, while this one migrates the database and builds the routes.
+          void policy.compile();
+        }
         if (!database.migrations?.skip) await migrate(db);
         const edges = openEdges(config, { policy, logger });
         const backend = createBackend({ backstage, db, config, edges, signer });
@@ -114,4 +118,10 @@ function prepare(rootConfig: Config, policyEngines: PolicyEngines) {
   const signer = loadSigner(config.signing);
   addBuiltInEngines(policyEngines, config.policy);
   return { config, signer, policy: policyEngines.open(config.policy) };
+}
+
+function hasConnections(config: LoadedConfig): boolean {
+  return (
+    config.connectedNamespaces.length + config.connectionPatterns.length > 0
+  );
 }

@@ -6,6 +6,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { createMockDirectory } from '@backstage/backend-test-utils';
 import { RegoPolicyEvaluator, SHIPPED_POLICY } from './RegoPolicyEvaluator';
+import { PolicyWorker } from './PolicyWorker';
 
 interface Case {
   why: string;
@@ -58,6 +59,34 @@ const folder = createMockDirectory();
 const file = folder.resolve('own.rego');
 const write = (rules: string) =>
   folder.setContent({ 'own.rego': `package agent_workloads.gate\n${rules}` });
+
+describe('deferred loading', () => {
+  it("starts OPA for the first evaluation, which doesn't miss its deadline because of that", async () => {
+    const run = jest.spyOn(PolicyWorker.prototype, 'run');
+    const evaluator = open();
+    evaluator.deferLoading();
+    await evaluator.compile();
+    await evaluator.probe({ signal });
+    expect(run).not.toHaveBeenCalled();
+
+    const deadline = () => ({ signal: AbortSignal.abort(new Error('Late')) });
+    expect(await evaluator.evaluate(cases.input, deadline())).toEqual(
+      await evaluator.evaluate(cases.input, { signal }),
+    );
+    await expect(evaluator.evaluate(cases.input, deadline())).rejects.toThrow(
+      'Late',
+    );
+  });
+
+  it('still reports an invalid file of the platform', async () => {
+    write('decision := {');
+    const evaluator = open({ file });
+    evaluator.deferLoading();
+    await expect(evaluator.probe({ signal })).rejects.toThrow(
+      'The policy failed',
+    );
+  });
+});
 
 describe('the shipped policy', () => {
   const bySettings = new Map<string, RegoPolicyEvaluator>();

@@ -35,10 +35,16 @@ export class RegoPolicyEvaluator implements PolicyEngine {
   readonly #file: string;
   #shipped: PolicyText | undefined;
   #upgrade: PolicyUpgrade | undefined;
+  #isDeferred = false;
 
   constructor({ file = SHIPPED_POLICY, ...options }: RegoPolicyOptions) {
     this.#file = file;
     this.#rego = new RegoEngine(options);
+  }
+
+  /** Loads OPA only for the first evaluation. An own file is still checked at once, because it may be invalid. */
+  deferLoading(): void {
+    this.#isDeferred = this.#file === SHIPPED_POLICY;
   }
 
   /** Subjects an own file to the upgrade check, and waits until the policy is compiled. */
@@ -61,7 +67,7 @@ export class RegoPolicyEvaluator implements PolicyEngine {
   ): Promise<PolicyVerdict> {
     const policy = await this.#readPolicy();
     const findings = (await this.#upgrade?.listPlatformFindings(policy)) ?? [];
-    const decide = () => this.#rego.decide(policy, input, signal);
+    const decide = () => this.#decide(policy, input, signal);
     if (findings.length > 0)
       return evaluateUnconfirmed(
         { file: policy.name, findings },
@@ -77,6 +83,7 @@ export class RegoPolicyEvaluator implements PolicyEngine {
   /** Rejects if the text is missing or not valid. */
   async probe({ signal }: { signal: AbortSignal }): Promise<void> {
     const policy = await this.#readPolicy();
+    if (this.#isDeferred) return;
     // The signal only ends the wait. It must not stop the worker thread, which may be evaluating a gate.
     const checked = this.#rego
       .check(policy, new AbortController().signal)
@@ -95,6 +102,21 @@ export class RegoPolicyEvaluator implements PolicyEngine {
 
   stop(): Promise<void> {
     return this.#rego.stop();
+  }
+
+  async #decide(
+    policy: PolicyText,
+    input: PolicyInput,
+    signal: AbortSignal,
+  ): Promise<PolicyVerdict> {
+    if (!this.#isDeferred) return this.#rego.decide(policy, input, signal);
+    try {
+      // The caller's deadline leaves no time to load OPA. The worker has its own limits for loading and evaluating.
+      const unlimited = new AbortController().signal;
+      return await this.#rego.decide(policy, input, unlimited);
+    } finally {
+      this.#isDeferred = false;
+    }
   }
 
   /** The shipped policy changes only with the plugin. */
