@@ -1,7 +1,10 @@
-import Badge from '@material-ui/core/Badge';
 import DoneAllIcon from '@material-ui/icons/DoneAll';
-import { useWaitingCount } from '../list/useWorkloads';
-import { useNotificationCleanup } from './useNotificationCleanup';
+import { withPlaceholder } from './withPlaceholder';
+
+const Icon = withPlaceholder(
+  () => import('./LiveApprovalsIcon').then(m => m.LiveApprovalsIcon),
+  () => <DoneAllIcon />,
+);
 
 /**
  * An icon with a badge that counts the user's pending approvals. Use it for a
@@ -9,12 +12,4 @@ import { useNotificationCleanup } from './useNotificationCleanup';
  *
  * @public
  */
-export const AgentApprovalsIcon = () => {
-  const waiting = useWaitingCount();
-  useNotificationCleanup();
-  return (
-    <Badge badgeContent={waiting} color="primary" overlap="rectangular">
-      <DoneAllIcon />
-    </Badge>
-  );
-};
+export const AgentApprovalsIcon = () => <Icon />;

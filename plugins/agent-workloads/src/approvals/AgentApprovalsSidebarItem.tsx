@@ -1,10 +1,20 @@
-import { SidebarItem, useSidebarOpenState } from '@backstage/core-components';
+import { SidebarItem } from '@backstage/core-components';
 import DoneAllIcon from '@material-ui/icons/DoneAll';
 import { useLinks } from '../shared/hooks/useLinks';
-import { useWaitingCount } from '../list/useWorkloads';
-import { useText } from '../shared/hooks/useText';
-import { useNotificationCleanup } from './useNotificationCleanup';
-import { WaitingCount } from '../list/WaitingCount';
+import { withPlaceholder } from './withPlaceholder';
+
+const PlainItem = () => (
+  <SidebarItem
+    icon={DoneAllIcon}
+    to={useLinks().approvals()}
+    text="Approvals"
+  />
+);
+
+const Item = withPlaceholder(
+  () => import('./LiveApprovalsItem').then(m => m.LiveApprovalsItem),
+  PlainItem,
+);
 
 /**
  * A sidebar item that links to the Approvals page and counts the user's pending
@@ -12,25 +22,4 @@ import { WaitingCount } from '../list/WaitingCount';
  *
  * @public
  */
-export const AgentApprovalsSidebarItem = () => {
-  const t = useText();
-  const waiting = useWaitingCount();
-  const count = waiting ?? 0;
-  useNotificationCleanup();
-  const { isOpen } = useSidebarOpenState();
-  const title = t('approvals.title');
-  return (
-    <SidebarItem
-      icon={DoneAllIcon}
-      to={useLinks().approvals()}
-      text={title}
-      // A closed sidebar shows only the icon, with a dot.
-      aria-label={
-        isOpen ? undefined : `${title}: ${t('approvals.waiting', { count })}`
-      }
-      hasNotifications={!isOpen && count > 0}
-    >
-      <WaitingCount count={count} />
-    </SidebarItem>
-  );
-};
+export const AgentApprovalsSidebarItem = () => <Item />;

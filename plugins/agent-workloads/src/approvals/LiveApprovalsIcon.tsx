@@ -1,0 +1,14 @@
+import Badge from '@material-ui/core/Badge';
+import DoneAllIcon from '@material-ui/icons/DoneAll';
+import { useWaitingCount } from '../list/useWorkloads';
+import { useNotificationCleanup } from './useNotificationCleanup';
+
+export const LiveApprovalsIcon = () => {
+  const waiting = useWaitingCount();
+  useNotificationCleanup();
+  return (
+    <Badge badgeContent={waiting} color="primary" overlap="rectangular">
+      <DoneAllIcon />
+    </Badge>
+  );
+};
