@@ -26,6 +26,8 @@ const ALL = [
   'replay',
   'insights',
   'history',
+  'card',
+  'bundle',
   'lifetime',
   'stop',
   'rules',

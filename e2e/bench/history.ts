@@ -1,9 +1,4 @@
 /** Measures a page of History with 10,000 and with 100,000 archived attempts, on PostgreSQL. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { startPostgres } from '@agent-workloads/dev-cluster/src/services/postgres/startPostgres';
-import { freePort } from '@agent-workloads/dev-cluster/test/ports';
 import {
   agentWorkloadReadPermission,
   type WorkloadPage,
@@ -12,7 +7,7 @@ import {
   AuthorizeResult,
   type PolicyDecision,
 } from '@backstage/plugin-permission-common';
-import knex, { type Knex } from 'knex';
+import type { Knex } from 'knex';
 import {
   agentWorkloadConditions,
   aGate,
@@ -22,6 +17,7 @@ import {
 } from './backend';
 import { checkLimit } from './checkLimit';
 import { startList } from './startList';
+import { withDatabases } from './withDatabases';
 
 const SIZES = [10_000, 100_000];
 const [TEAMS, PIPELINES_PER_TEAM, PEOPLE_PER_TEAM] = [20, 3, 10];
@@ -184,41 +180,15 @@ async function measure(
   }
 }
 
-async function main(): Promise<void> {
-  const folder = mkdtempSync(join(tmpdir(), 'agent-workloads-bench-'));
-  const server = {
-    host: '127.0.0.1',
-    port: await freePort(),
-    user: 'postgres',
-    password: 'bench',
-  };
-  const postgres = await startPostgres({
-    ...server,
-    dataDir: join(folder, 'postgres'),
-    databases: SIZES.map(size => `history_${size}`),
-  });
-  const databases = SIZES.map(size =>
-    knex({
-      client: 'pg',
-      connection: { ...server, database: `history_${size}` },
-    }),
-  );
-  try {
-    for (const [index, db] of databases.entries())
-      await fill(db, SIZES[index] ?? 0);
-    console.log('all allowed');
-    await measure(databases, { result: AuthorizeResult.ALLOW }, VIEWS);
-    console.log('own teams and runs');
-    await measure(databases, OWN_TEAMS, [
-      'sort=-created',
-      'sort=name',
-      'shown=Failed',
-    ]);
-  } finally {
-    await Promise.all(databases.map(db => db.destroy()));
-    await postgres.stop();
-    rmSync(folder, { recursive: true, force: true });
-  }
-}
-
-void main();
+void withDatabases(SIZES.length, async databases => {
+  for (const [index, db] of databases.entries())
+    await fill(db, SIZES[index] ?? 0);
+  console.log('all allowed');
+  await measure(databases, { result: AuthorizeResult.ALLOW }, VIEWS);
+  console.log('own teams and runs');
+  await measure(databases, OWN_TEAMS, [
+    'sort=-created',
+    'sort=name',
+    'shown=Failed',
+  ]);
+});

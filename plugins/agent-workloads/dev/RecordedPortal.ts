@@ -5,6 +5,7 @@ import {
   type ClusterView,
   type CronWorkflowView,
   type DecisionRequest,
+  type EntityWorkloads,
   type EnvironmentView,
   type Gap,
   type GateDossier,
@@ -54,6 +55,8 @@ export type Changes = {
   pipelines?: PipelineView[];
   schedules?: ScheduleView[];
   cronWorkflows?: CronWorkflowView[];
+  /** What the backend finds for an entity. */
+  entity?: Partial<EntityWorkloads>;
   /** What the lists of environments and pipelines may miss. */
   gaps?: Gap[];
   artifacts?: ArtifactView[];
@@ -206,6 +209,16 @@ class Answers {
     if (path.endsWith('/rules/offer'))
       return { isKnown: true, offer, actionIds: offer && [offer.actionId] };
     if (path === '/workloads') return this.#list(query);
+    if (path === '/workloads/by-entity') {
+      const { items, nextCursor } = pageOf(this.#workloads, query);
+      return {
+        items,
+        hasMore: nextCursor !== undefined,
+        hasPipelines: query.has('pipeline'),
+        mayLaunch: true,
+        ...this.#changes.entity,
+      };
+    }
     if (path === '/gates/previews')
       return {
         items: query
@@ -248,16 +261,13 @@ class Answers {
     const archived = query.get('archived') === 'true';
     const mine = query.get('waitingForMe');
     const schedule = query.get('schedule');
-    const target = query.get('target');
     const cron = query.get('cronWorkflow');
     const isOnlyWaiting = query.getAll('state').join() === 'Suspended';
     const found = this.#workloads.filter(
       each =>
         each.archived === archived &&
-        !query.has('kubernetesId') &&
         (!isOnlyWaiting || each.state === 'Suspended') &&
         (cron === null || each.external?.cronWorkflow === cron) &&
-        (target === null || each.target === target) &&
         (schedule === null || each.name.startsWith(`${schedule}-`)) &&
         (mine === null || String(isMine(each)) === mine),
     );

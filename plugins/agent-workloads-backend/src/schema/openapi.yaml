@@ -781,6 +781,26 @@ paths:
           description: The workload that this call created, or an earlier call with the same idempotency key.
           content: { application/json: { schema: { $ref: '#/components/schemas/WorkloadDetail' } } }
         default: { $ref: '#/components/responses/Error' }
+  /workloads/by-entity:
+    get:
+      operationId: listEntityWorkloads
+      tags: [Workloads]
+      summary: List the latest workloads of a catalog entity
+      description: Returns the workloads that the entity owns, requested or is the target of, those with its label, and those of its environments and pipelines. Workloads that wait for the caller come first, then other waiting ones, then the newest. Includes only what the caller may read.
+      parameters:
+        - { name: entityRef, in: query, required: true, allowReserved: true, description: 'The full ref of the entity, such as `component:default/shop`.', schema: { type: string, minLength: 1, maxLength: 1000 } }
+        - { name: kubernetesId, in: query, allowReserved: true, description: "Adds the workloads whose Argo Workflow has this value in the label `backstage.io/kubernetes-id`.", schema: { type: string, maxLength: 1000 } }
+        - { name: kubernetesNamespace, in: query, allowReserved: true, description: "Limits `kubernetesId` to this namespace.", schema: { type: string, maxLength: 1000 } }
+        - { name: cluster, in: query, allowReserved: true, description: "For the entity of an environment or pipeline, its cluster. With `namespace`, it replaces the search by `entityRef`.", schema: { type: string, maxLength: 63 } }
+        - { name: namespace, in: query, allowReserved: true, description: "For the entity of an environment or pipeline, its namespace.", schema: { type: string, maxLength: 63 } }
+        - { name: pipeline, in: query, allowReserved: true, description: "For the entity of a pipeline, the name of its template.", schema: { type: string, maxLength: 253 } }
+        - { name: limit, in: query, allowReserved: true, description: "The maximum number of workloads. Default: 5.", schema: { type: integer, minimum: 1, maximum: 50 } }
+      responses:
+        '200':
+          description: The entity's latest workloads, and what the caller can launch for it.
+          content: { application/json: { schema: { $ref: '#/components/schemas/EntityWorkloads' } } }
+        default: { $ref: '#/components/responses/Error' }
+
   /workloads/filters:
     get:
       operationId: listWorkloadFilters
@@ -2256,6 +2276,26 @@ components:
         waitingForMe: { type: boolean, description: True if the caller can decide at this gate. }
         approvers: { type: array, items: { type: string }, description: 'The users and groups who can decide, without the users whose approval already counts. Absent if only the policy decides.' }
         actions: { type: integer, description: 'The number of actions that the agent proposes at this gate, excluding those that are skipped because an earlier attempt ran them, or may have. Absent until the policy has evaluated them.' }
+    EntityWorkloads:
+      type: object
+      description: The latest workloads of a catalog entity.
+      required: [items, hasMore, hasPipelines, mayLaunch]
+      properties:
+        items: { type: array, description: "The workloads, with their parameters. The runs of a CronWorkflow share one item.", items: { $ref: '#/components/schemas/WorkloadSummary' } }
+        hasMore: { type: boolean, description: "True if more than `limit` workloads were found." }
+        hasPipelines: { type: boolean, description: "True if the entity is a pipeline, or if a pipeline that the caller may see belongs to it, names it or has its label." }
+        mayLaunch: { type: boolean, description: "True if the caller may launch the given pipeline, or one in the given namespace. For other entities, true if they may launch any pipeline." }
+        changePipeline:
+          type: object
+          description: For a component, a pipeline that the caller may launch to change it.
+          required: [cluster, namespace, name, kind, targetParameter, acceptsEntity]
+          properties:
+            cluster: { type: string, description: The name of the pipeline's cluster. }
+            namespace: { type: string, description: The namespace in which the pipeline runs. }
+            name: { type: string, description: The name of the pipeline's template. }
+            kind: { type: string, enum: [WorkflowTemplate, ClusterWorkflowTemplate], description: The kind of the pipeline's template. }
+            targetParameter: { type: string, description: The parameter that takes the component's ref. }
+            acceptsEntity: { type: boolean, description: "False if a launch would be refused, because the component lacks an owner or a source location, or no environment allows its repository." }
     WorkloadPage:
       type: object
       description: One page of workloads, with totals.

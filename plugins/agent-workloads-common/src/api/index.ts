@@ -341,6 +341,11 @@ export type RunEvent = Schemas['RunEvent'];
 export type BlockedStep = Schemas['Blocked'];
 /** An Argo CronWorkflow in a connected namespace. @public */
 export type CronWorkflowView = Schemas['CronWorkflow'];
+/** The latest workloads of a catalog entity, and what the caller can launch for it. @public */
+export type EntityWorkloads = Schemas['EntityWorkloads'];
+/** Identifies the catalog entity whose workloads are listed. @public */
+export type EntityWorkloadsQuery =
+  operations['listEntityWorkloads']['parameters']['query'];
 /** One page of the list of CronWorkflows. @public */
 export type CronWorkflowPage = Schemas['CronWorkflowPage'];
 /** Filters and page of the list of CronWorkflows. @public */

@@ -803,6 +803,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/workloads/by-entity": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the latest workloads of a catalog entity
+         * @description Returns the workloads that the entity owns, requested or is the target of, those with its label, and those of its environments and pipelines. Workloads that wait for the caller come first, then other waiting ones, then the newest. Includes only what the caller may read.
+         */
+        get: operations["listEntityWorkloads"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/workloads/filters": {
         parameters: {
             query?: never;
@@ -2772,6 +2792,35 @@ export interface components {
             approvers?: string[];
             /** @description The number of actions that the agent proposes at this gate, excluding those that are skipped because an earlier attempt ran them, or may have. Absent until the policy has evaluated them. */
             actions?: number;
+        };
+        /** @description The latest workloads of a catalog entity. */
+        EntityWorkloads: {
+            /** @description The workloads, with their parameters. The runs of a CronWorkflow share one item. */
+            items: components["schemas"]["WorkloadSummary"][];
+            /** @description True if more than `limit` workloads were found. */
+            hasMore: boolean;
+            /** @description True if the entity is a pipeline, or if a pipeline that the caller may see belongs to it, names it or has its label. */
+            hasPipelines: boolean;
+            /** @description True if the caller may launch the given pipeline, or one in the given namespace. For other entities, true if they may launch any pipeline. */
+            mayLaunch: boolean;
+            /** @description For a component, a pipeline that the caller may launch to change it. */
+            changePipeline?: {
+                /** @description The name of the pipeline's cluster. */
+                cluster: string;
+                /** @description The namespace in which the pipeline runs. */
+                namespace: string;
+                /** @description The name of the pipeline's template. */
+                name: string;
+                /**
+                 * @description The kind of the pipeline's template.
+                 * @enum {string}
+                 */
+                kind: "WorkflowTemplate" | "ClusterWorkflowTemplate";
+                /** @description The parameter that takes the component's ref. */
+                targetParameter: string;
+                /** @description False if a launch would be refused, because the component lacks an owner or a source location, or no environment allows its repository. */
+                acceptsEntity: boolean;
+            };
         };
         /** @description One page of workloads, with totals. */
         WorkloadPage: {
@@ -6603,6 +6652,42 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["WorkloadDetail"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    listEntityWorkloads: {
+        parameters: {
+            query: {
+                /** @description The full ref of the entity, such as `component:default/shop`. */
+                entityRef: string;
+                /** @description Adds the workloads whose Argo Workflow has this value in the label `backstage.io/kubernetes-id`. */
+                kubernetesId?: string;
+                /** @description Limits `kubernetesId` to this namespace. */
+                kubernetesNamespace?: string;
+                /** @description For the entity of an environment or pipeline, its cluster. With `namespace`, it replaces the search by `entityRef`. */
+                cluster?: string;
+                /** @description For the entity of an environment or pipeline, its namespace. */
+                namespace?: string;
+                /** @description For the entity of a pipeline, the name of its template. */
+                pipeline?: string;
+                /** @description The maximum number of workloads. Default: 5. */
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The entity's latest workloads, and what the caller can launch for it. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EntityWorkloads"];
                 };
             };
             default: components["responses"]["Error"];

@@ -28,6 +28,8 @@ import type {
   EnvironmentTrial,
   NetworkPreview,
   EnvironmentRemoval,
+  EntityWorkloads,
+  EntityWorkloadsQuery,
   EnvironmentView,
   Gap,
   LaunchPreview,
@@ -219,6 +221,14 @@ export class AgentWorkloadsClient {
       .join(',');
     const query = { pipelines };
     return this.#json('get', '/pipelines/activity', { query }, options);
+  }
+
+  /** Lists the latest workloads of a catalog entity. Those that wait come first. */
+  listEntityWorkloads(
+    query: EntityWorkloadsQuery,
+    options?: RequestOptions,
+  ): Promise<EntityWorkloads> {
+    return this.#json('get', '/workloads/by-entity', { query }, options);
   }
 
   /** Lists the environments that the caller can see. */

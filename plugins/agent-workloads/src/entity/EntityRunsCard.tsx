@@ -1,4 +1,7 @@
-import type { PipelineRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  EntityWorkloads,
+  PipelineRef,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Link } from '@backstage/core-components';
 import { useRouteRef } from '@backstage/core-plugin-api';
 import {
@@ -9,7 +12,6 @@ import {
 } from '@backstage/plugin-catalog-react';
 import Skeleton from '@material-ui/lab/Skeleton';
 import { Await } from '../shared/components/Await';
-import { ButtonLink } from '../shared/components/ButtonLink';
 import { ButtonRow } from '../shared/components/ButtonRow';
 import { ChangeLink } from '../shared/components/ChangeLink';
 import { RunList } from '../list/RunList';
@@ -17,29 +19,37 @@ import { useText } from '../shared/hooks/useText';
 import { AccessibleTheme } from '../shared/components/AccessibleTheme';
 import { useLinks } from '../shared/hooks/useLinks';
 import {
+  isAgentPipeline,
   isComponent,
   toLaunchQuery,
   getAnnotatedRef,
 } from './entityAnnotations';
+import { ChangeButton } from './ChangeButton';
 import { EntityPullRequests } from './EntityPullRequests';
 import { LaunchHint } from './LaunchHint';
-import { useCanLaunchFromEntity } from './useCanLaunchFromEntity';
-import { useChangeLink } from './useChangeLink';
-import { type EntityRuns, useEntityRuns } from './useEntityRuns';
+import { useEntityRuns } from './useEntityRuns';
 import { usePipeline } from '../shared/hooks/usePipelines';
 
 /** A card has room for this many runs. */
 const MAX_RUNS = 5;
 
-/** The latest agent workloads of the page's entity. Waiting ones come first. */
+/** The latest workloads of the page's entity. Nothing if it has neither runs nor pipelines. */
 export const EntityRunsCard = () => {
   const t = useText();
   const { entity } = useEntity();
   const query = useEntityRuns(entity, MAX_RUNS);
+  const { data, error } = query;
+  // Most entities have no card, so none appears just to disappear again.
+  const isShown = data ? hasContent(data) : error || isAgentPipeline(entity);
+  // The released type of this card doesn't allow null.
+  if (!isShown) return <></>;
   return (
-    <EntityInfoCard title={t('entity.title')} footerActions={<CardLinks />}>
+    <EntityInfoCard
+      title={t('entity.title')}
+      footerActions={<CardLinks value={data} />}
+    >
       <AccessibleTheme>
-        {isComponent(entity) && (
+        {isComponent(entity) && Boolean(data?.items.length) && (
           <EntityPullRequests entity={entity} limit={3} />
         )}
         <Await
@@ -56,10 +66,20 @@ export const EntityRunsCard = () => {
   );
 };
 
-function Runs({ value }: { value: EntityRuns }) {
+function hasContent({
+  items,
+  hasPipelines,
+  changePipeline,
+}: EntityWorkloads): boolean {
+  return (
+    items.length > 0 || hasPipelines || changePipeline?.acceptsEntity === true
+  );
+}
+
+function Runs({ value }: { value: EntityWorkloads }) {
   const t = useText();
-  return value.runs.length > 0 ? (
-    <RunList runs={value.runs} />
+  return value.items.length > 0 ? (
+    <RunList runs={value.items} />
   ) : (
     <>{t('entity.empty')}</>
   );
@@ -77,27 +97,16 @@ function PipelineLinks(ref: PipelineRef) {
   );
 }
 
-function CardLinks() {
+function CardLinks({ value }: { value: EntityWorkloads | undefined }) {
   const t = useText();
   const links = useLinks();
   const { entity } = useEntity();
   const page = useRouteRef(entityRouteRef)(entityRouteParams(entity));
   const annotatedRef = getAnnotatedRef(entity);
-  const mayLaunch = useCanLaunchFromEntity(annotatedRef);
-  const changeLink = useChangeLink(entity);
   return (
     <ButtonRow gap={16}>
-      {changeLink && (
-        <ButtonLink
-          to={changeLink}
-          variant="outlined"
-          color="primary"
-          size="small"
-        >
-          {t('entity.change')}
-        </ButtonLink>
-      )}
-      {mayLaunch && (
+      <ChangeButton pipeline={value?.changePipeline} size="small" />
+      {value?.mayLaunch && (
         <Link to={links.launch(toLaunchQuery(entity))}>{t('list.launch')}</Link>
       )}
 
@@ -105,7 +114,7 @@ function CardLinks() {
         <PipelineLinks {...annotatedRef} name={annotatedRef.pipeline} />
       )}
       <Link to={`${page}/agent-workloads`}>{t('entity.all')}</Link>
-      <LaunchHint environmentRef={annotatedRef} />
+      {annotatedRef && <LaunchHint environmentRef={annotatedRef} />}
     </ButtonRow>
   );
 }

@@ -1,7 +1,6 @@
 import { useEntity } from '@backstage/plugin-catalog-react';
 import { ListSkeleton } from '../list/ListRow';
 import { Await } from '../shared/components/Await';
-import { ButtonLink } from '../shared/components/ButtonLink';
 import { ButtonRow } from '../shared/components/ButtonRow';
 import { LaunchLink } from '../shared/components/LaunchLink';
 import { EmptyState } from '../shared/components/EmptyState';
@@ -16,32 +15,25 @@ import {
   toLaunchQuery,
   getAnnotatedRef,
 } from './entityAnnotations';
+import { ChangeButton } from './ChangeButton';
 import { EntityPullRequests } from './EntityPullRequests';
 import { LaunchHint } from './LaunchHint';
-import { useCanLaunchFromEntity } from './useCanLaunchFromEntity';
-import { useChangeLink } from './useChangeLink';
 import { useEntityRuns } from './useEntityRuns';
 
 /** The list of all workloads has the rest. */
 const MAX_RUNS = 50;
 
-/** The agent workloads of the page's entity. */
+/** The workloads of the page's entity. */
 export const EntityRunsContent = () => {
   const t = useText();
   const { entity } = useEntity();
   const links = useLinks();
   const query = useEntityRuns(entity, MAX_RUNS);
   const annotatedRef = getAnnotatedRef(entity);
-  const changeLink = useChangeLink(entity);
-  const offersLaunch = useCanLaunchFromEntity(annotatedRef);
   const launch = (
     <ButtonRow>
-      {changeLink && (
-        <ButtonLink to={changeLink} variant="outlined" color="primary">
-          {t('entity.change')}
-        </ButtonLink>
-      )}
-      {offersLaunch || !annotatedRef ? (
+      <ChangeButton pipeline={query.data?.changePipeline} />
+      {query.data?.mayLaunch || !annotatedRef ? (
         <LaunchLink
           to={links.launch(toLaunchQuery(entity))}
           environmentRef={annotatedRef}
@@ -60,7 +52,7 @@ export const EntityRunsContent = () => {
           errorTitle={t('list.failed')}
           skeleton={<ListSkeleton />}
         >
-          {({ runs, total }) =>
+          {({ items: runs, hasMore }) =>
             runs.length === 0 ? (
               <EmptyState
                 title={t('list.empty.title')}
@@ -69,7 +61,7 @@ export const EntityRunsContent = () => {
             ) : (
               <>
                 <WorkloadTable workloads={runs} />
-                {total > runs.length && runs.length === MAX_RUNS && (
+                {hasMore && (
                   <Muted as="div" style={{ padding: 16 }}>
                     {t('entity.newest', { max: String(MAX_RUNS) })}
                   </Muted>

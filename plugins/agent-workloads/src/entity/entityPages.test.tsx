@@ -1,17 +1,11 @@
 import type { Entity } from '@backstage/catalog-model';
 import { EntityProvider } from '@backstage/plugin-catalog-react';
-import { screen, waitFor, within } from '@testing-library/react';
+import { act, screen, waitFor, within } from '@testing-library/react';
 import type { ReactNode } from 'react';
-import type { LaunchPreview } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  aPipeline,
-  aWorkload,
-  anEnvironment,
-  minutes,
-} from '../../dev/examples';
-import { listJobRuns } from '../../dev/jobRuns';
+import { aWorkload, anEnvironment, minutes } from '../../dev/examples';
 import { RecordedPortal } from '../../dev/RecordedPortal';
 import { expectNoA11yProblems, renderPages } from '../__testUtils__';
+import { isAgentWorkloadsAvailable } from './entityAnnotations';
 import { EntityEnvironmentCard } from './EntityEnvironmentCard';
 import { EntityRunsCard } from './EntityRunsCard';
 import { EntityRunsContent } from './EntityRunsContent';
@@ -35,6 +29,15 @@ const COMPONENT: Entity = {
   metadata: { name: 'shop' },
 };
 
+const CHANGE = {
+  cluster: 'embedded',
+  namespace: 'team-a',
+  name: 'change',
+  kind: 'WorkflowTemplate',
+  targetParameter: 'component',
+  acceptsEntity: true,
+} as const;
+
 const now = Date.now();
 const run = (name: string, ago: number, change = {}) =>
   aWorkload(now, {
@@ -53,10 +56,10 @@ const gate = (waitingForMe: boolean) => ({
   ],
 });
 const workloads = [
+  run('waits-for-me', 60, gate(true)),
+  run('waits-for-others', 50, gate(false)),
   run('newest', 1),
   run('failed-one', 2, { phase: 'Failed' }),
-  run('waits-for-others', 50, gate(false)),
-  run('waits-for-me', 60, gate(true)),
   ...[3, 4, 5, 6].map(n => run(`old-${n}`, n * 10)),
 ];
 
@@ -122,21 +125,67 @@ describe('the card of an environment', () => {
 });
 
 describe('the card on an entity page', () => {
-  it("doesn't let a frequent CronWorkflow's history bury another's failure", async () => {
-    const live = listJobRuns(now).map(each => ({
-      ...each,
-      target: 'component:default/shop',
-    }));
-    const past = live.map(each => ({ ...each, archived: true }));
-    await renderPages('', {
-      workloads: [...live, ...past],
-      pages: withEntity(COMPONENT, <EntityRunsCard />),
-    });
-    expect(await screen.findByText('nightly-backup-400')).toBeVisible();
-    expect(screen.getByText(/^25 failures since/)).toBeVisible();
+  it("shows nothing for a component without runs, and asks once a minute while others' runs change", async () => {
+    jest.useFakeTimers();
+    try {
+      const { api, signals } = await renderPages('', {
+        workloads: [],
+        entity: { changePipeline: { ...CHANGE, acceptsEntity: false } },
+        pages: withEntity(COMPONENT, <EntityRunsCard />),
+      });
+      const passSeconds = async (seconds: number) => {
+        for (let second = 0; second < seconds; second += 1) {
+          act(() => signals.send({ uid: 'unrelated' }));
+          await act(() => jest.advanceTimersByTimeAsync(1000));
+        }
+      };
+      await passSeconds(55);
+      expect(api.asked.map(({ path }) => path)).toEqual([
+        '/workloads/by-entity',
+      ]);
+      await passSeconds(10);
+      expect(api.asked).toHaveLength(2);
+      expect(screen.queryByText('Agent workloads')).toBeNull();
+    } finally {
+      jest.useRealTimers();
+    }
   });
 
-  it('shows the latest runs of a pipeline, those that wait first', async () => {
+  it('reloads when one of its own runs changes', async () => {
+    const { api, signals } = await renderPages('', {
+      workloads,
+      pages: withEntity(COMPONENT, <EntityRunsCard />),
+    });
+    await screen.findByRole('list', { name: 'Workloads' });
+    act(() => signals.send({ uid: 'newest' }));
+    await waitFor(() =>
+      expect(
+        api.asked.filter(({ path }) => path === '/workloads/by-entity'),
+      ).toHaveLength(2),
+    );
+  });
+
+  it("follows the annotations of Backstage's Kubernetes plugin", async () => {
+    const annotations = {
+      'backstage.io/kubernetes-id': 'Store',
+      'backstage.io/kubernetes-namespace': 'retail',
+    };
+    const { api } = await renderPages('', {
+      pages: withEntity(
+        { ...COMPONENT, metadata: { name: 'Shop', annotations } },
+        <EntityRunsCard />,
+      ),
+    });
+    await screen.findByRole('list', { name: 'Workloads' });
+    expect(Object.fromEntries(api.asked[0]?.query ?? [])).toEqual({
+      entityRef: 'component:default/shop',
+      kubernetesId: 'Store',
+      kubernetesNamespace: 'retail',
+      limit: '5',
+    });
+  });
+
+  it('shows the latest runs of a pipeline', async () => {
     const { container } = await renderPages('', {
       workloads,
       pages: withEntity(PIPELINE, <EntityRunsCard />),
@@ -177,50 +226,20 @@ describe('the card on an entity page', () => {
     );
   });
 
-  it('offers no launch to those who may not', async () => {
+  it('offers no launch and no change to those who may not', async () => {
     await renderPages('', {
-      environments: [anEnvironment({ mayLaunch: false })],
+      entity: { mayLaunch: false },
       pages: withEntity(COMPONENT, <EntityRunsCard />),
     });
     await screen.findByRole('link', { name: 'All runs' });
-    await waitFor(() =>
-      expect(
-        screen.queryByRole('link', { name: 'Launch workload' }),
-      ).toBeNull(),
-    );
+    expect(screen.queryByText('Launch workload')).toBeNull();
+    expect(screen.queryByText('Change with an agent')).toBeNull();
   });
 
-  it('asks for the runs of the pipelines that work for a component', async () => {
+  it('leads to the first change of a component, with one request', async () => {
     const { api } = await renderPages('', {
-      pipelines: [
-        aPipeline({ name: 'mine', dependencyOf: ['component:default/shop'] }),
-        aPipeline(),
-      ],
-      pages: withEntity(COMPONENT, <EntityRunsCard />),
-    });
-    await waitFor(() =>
-      expect(api.queries.map(({ pipeline }) => pipeline)).toContain('mine'),
-    );
-    expect(api.queries.map(({ pipeline }) => pipeline)).not.toContain(
-      'visual-analysis-template',
-    );
-  });
-
-  it('leads to a change of a component, and lists its live and archived changes', async () => {
-    const target = 'component:default/shop';
-    await renderPages('', {
-      pipelines: [aPipeline({ name: 'change', targetParameter: 'component' })],
-      workloads: [
-        run('live', 1, { target }),
-        run('earlier-attempt', 2, {
-          target,
-          uid: 'live',
-          attempt: 0,
-          archived: true,
-        }),
-        run('archived', 3, { target, archived: true }),
-        run('unrelated', 4, { archived: true }),
-      ],
+      workloads: [],
+      entity: { changePipeline: CHANGE },
       pages: withEntity(COMPONENT, <EntityRunsCard />),
     });
     expect(
@@ -231,48 +250,7 @@ describe('the card on an entity page', () => {
         /%2Fchange&parameters.component=component%3Adefault%2Fshop$/,
       ),
     );
-    await screen.findByRole('link', { name: 'archived' });
-    expect(screen.getByRole('link', { name: 'live' })).toBeVisible();
-    expect(screen.getAllByRole('listitem')).toHaveLength(2);
-  });
-
-  it('prefers a pipeline that accepts the component', async () => {
-    const preview = jest
-      .spyOn(RecordedPortal.prototype, 'previewLaunch')
-      .mockImplementation(async ({ pipeline }) => ({
-        name: 'new',
-        manifest: '',
-        terms: {} as LaunchPreview['terms'],
-        warnings: [],
-        problems: pipeline.name === 'other' ? [{ message: 'Not allowed' }] : [],
-      }));
-    await renderPages('', {
-      pipelines: ['other', 'fitting'].map(name =>
-        aPipeline({ name, targetParameter: 'component' }),
-      ),
-      pages: withEntity(COMPONENT, <EntityRunsCard />),
-    });
-    const link = await screen.findByRole('link', {
-      name: 'Change with an agent',
-    });
-    preview.mockRestore();
-    expect(link).toHaveAttribute('href', expect.stringContaining('fitting'));
-  });
-
-  it('offers no change without a pipeline that has a target', async () => {
-    await renderPages('', { pages: withEntity(COMPONENT, <EntityRunsCard />) });
-    await screen.findByRole('list', { name: 'Workloads' });
-    expect(screen.queryByText('Change with an agent')).toBeNull();
-  });
-
-  it('shows runs that the cluster has removed since', async () => {
-    await renderPages('', {
-      workloads: [run('long-gone', 9_999, { archived: true, gates: [] })],
-      pages: withEntity(PIPELINE, <EntityRunsCard />),
-    });
-    expect(
-      await screen.findByRole('link', { name: 'long-gone' }),
-    ).toBeVisible();
+    expect(api.asked).toHaveLength(1);
   });
 
   it('says that nothing has run', async () => {
@@ -287,9 +265,9 @@ describe('the card on an entity page', () => {
 
   it('says why it could not look', async () => {
     const list = jest
-      .spyOn(RecordedPortal.prototype, 'listWorkloads')
+      .spyOn(RecordedPortal.prototype, 'listEntityWorkloads')
       .mockRejectedValue(new Error('The portal is away.'));
-    await renderPages('', { pages: withEntity(PIPELINE, <EntityRunsCard />) });
+    await renderPages('', { pages: withEntity(COMPONENT, <EntityRunsCard />) });
     expect(await screen.findByText('The portal is away.')).toBeVisible();
     list.mockRestore();
   });
@@ -329,10 +307,26 @@ describe('the tab on an entity page', () => {
         anEnvironment({ mayLaunch: false }),
         anEnvironment({ namespace: 'team-b' }),
       ],
+      entity: { mayLaunch: false },
       pages: withEntity(PIPELINE, <EntityRunsContent />),
     });
     expect(
       await screen.findByText(/permission to launch here. Ask the owner/),
     ).toBeVisible();
   });
+});
+
+it.each([
+  ['Component', {}, true],
+  ['System', {}, true],
+  ['Group', {}, true],
+  ['User', {}, true],
+  ['Resource', {}, false],
+  ['Resource', PIPELINE.metadata.annotations, true],
+  ['API', {}, false],
+])('offers workloads for a %s with %j: %s', (kind, annotations, want) => {
+  const metadata = { name: 'x', annotations };
+  expect(isAgentWorkloadsAvailable({ ...COMPONENT, kind, metadata })).toBe(
+    want,
+  );
 });

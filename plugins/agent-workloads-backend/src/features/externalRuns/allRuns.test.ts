@@ -407,6 +407,12 @@ it('gives each CronWorkflow one row, although a frequent one exceeds the limit o
       total: 4,
       items: [{ objective: 'e', cronRuns: { total: 3, ...failures } }, nightly],
     });
+  // The archive's runs of the frequent one must not bury the other on a component's card either.
+  const card = 'entityRef=component:default/shop&kubernetesId=shop&limit=2';
+  expect(await get(`/workloads/by-entity?${card}`)).toMatchObject({
+    items: [{ objective: 'e', cronRuns: { total: 3, ...failures } }, nightly],
+    hasMore: false,
+  });
   const failed = `${folded}&shown=Failed&limit=1`;
   const first = await get(failed);
   expect(first.items).toMatchObject([

@@ -153,6 +153,17 @@ export const ACCESS_RULES: Record<string, AccessRule> = {
   }),
 
   listPipelines: list(['environment.read']),
+  listEntityWorkloads: {
+    ...list(['read'], {
+      query: {
+        entityRef: 'resource:default/demo',
+        cluster: 'embedded',
+        namespace: 'demo',
+      },
+    }),
+    // It tells whether there are pipelines, but shows no runs.
+    alternatives: ['environment.read'],
+  },
   listPipelineActivity: list(['read'], {
     query: { pipelines: `embedded/demo/${PIPELINE}` },
   }),

@@ -21,6 +21,8 @@ import { useSignals } from './useSignals';
 const POLL_MS = 15_000;
 /** Polls faster while people wait for the next state. */
 const WAITING_POLL_MS = 5_000;
+/** Polls slower while a page has nothing of this plugin to show. */
+const IDLE_POLL_MS = 60_000;
 /** Signals come in bursts. The first refetches at once, and the others share one request for each interval. */
 const SIGNAL_INTERVAL_MS = 250;
 /** A decision changes its run a few times in a row, so a quiet workload saves up intervals for that. */
@@ -169,6 +171,8 @@ export function useLiveQuery<T>(
     isAffectedBy?(uid: string, data: NoInfer<T> | undefined): boolean;
     /** Whether a change is likely soon, e.g. the end of a run. */
     isWaiting?(data: NoInfer<T>): boolean;
+    /** Whether a change is unlikely. */
+    isIdle?(data: NoInfer<T>): boolean;
     /** True if only a signal can announce a change. */
     isFinal?: boolean;
     staleTime?: number;
@@ -178,6 +182,7 @@ export function useLiveQuery<T>(
   const {
     isAffectedBy,
     isWaiting = () => false,
+    isIdle = () => false,
     isFinal,
     staleTime = 0,
     enabled = true,
@@ -188,8 +193,10 @@ export function useLiveQuery<T>(
     staleTime,
     refetchOnWindowFocus: 'always',
     refetchInterval({ state: { data } }) {
-      if (isFinal && data !== undefined) return false;
-      return data !== undefined && isWaiting(data) ? WAITING_POLL_MS : POLL_MS;
+      if (data === undefined) return POLL_MS;
+      if (isFinal) return false;
+      if (isIdle(data)) return IDLE_POLL_MS;
+      return isWaiting(data) ? WAITING_POLL_MS : POLL_MS;
     },
     // A poll without data would replace the error with a skeleton each time.
     retry: () => client.getQueryData(queryKey) === undefined,

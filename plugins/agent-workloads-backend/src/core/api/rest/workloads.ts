@@ -1,5 +1,6 @@
 import type { Router } from 'express';
 import type { LaunchRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { listEntityWorkloads } from '../entities/listEntityWorkloads';
 import { launchWorkload, previewLaunch } from '../workloads/launchWorkload';
 import {
   describeLaunched,
@@ -36,6 +37,13 @@ export function addWorkloadRoutes(
     '/workloads/filters',
     read((req, caller) =>
       getWorkloadFilters(as(caller), getValidatedQuery(req)),
+    ),
+  );
+
+  router.get(
+    '/workloads/by-entity',
+    read((req, caller) =>
+      listEntityWorkloads(as(caller), getValidatedQuery(req)),
     ),
   );
 

@@ -3,6 +3,7 @@ import {
   isRepositoryAllowed,
   type GateTerms,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import {
   ANNOTATION_SOURCE_LOCATION,
   getEntitySourceLocation,
@@ -36,6 +37,21 @@ export class CatalogTargets implements TargetResolver {
     entityRef: string,
     { environment, credentials }: Parameters<TargetResolver['resolve']>[1],
   ): Promise<Target | TargetProblem> {
+    const target = await this.describe(entityRef, credentials);
+    const allowed = environment?.allowed_repositories ?? '';
+    if ('code' in target || isRepositoryAllowed(target.repository, allowed))
+      return target;
+    return {
+      code: 'RepositoryNotAllowed',
+      message: `This environment doesn't allow the repository ${target.repository} of ${entityRef}. Ask the environment's owner to add it to allowed_repositories in the ConfigMap ${ENVIRONMENT_CONFIGMAP}`,
+    };
+  }
+
+  /** The target, whether or not an environment allows its repository. */
+  async describe(
+    entityRef: string,
+    credentials: BackstageCredentials | undefined,
+  ): Promise<Target | TargetProblem> {
     const entity = await readEntity(this.#options, entityRef, credentials);
     if (!entity)
       return {
@@ -55,16 +71,6 @@ export class CatalogTargets implements TargetResolver {
       return {
         code: 'TargetWithoutSource',
         message: `The source location of ${entityRef} ${source.problem}. Set the annotation ${ANNOTATION_SOURCE_LOCATION} to a value such as url:https://github.com/acme/shop/tree/main/`,
-      };
-    if (
-      !isRepositoryAllowed(
-        source.repository,
-        environment?.allowed_repositories ?? '',
-      )
-    )
-      return {
-        code: 'RepositoryNotAllowed',
-        message: `This environment doesn't allow the repository ${source.repository} of ${entityRef}. Ask the environment's owner to add it to allowed_repositories in the ConfigMap ${ENVIRONMENT_CONFIGMAP}`,
       };
     return { entityRef, owner, ...source };
   }

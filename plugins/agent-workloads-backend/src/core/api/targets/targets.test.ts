@@ -418,6 +418,10 @@ it('lists the runs of a component: pending, ended and archived', async () => {
       { target: SHOP.entityRef, batch: 'batch-1' },
     ]);
     expect(await list(`target=bank${query}`)).toEqual([]);
+    const card = `/workloads/by-entity?entityRef=${SHOP.entityRef}`;
+    expect((await app.call('get', card)).body.items).toMatchObject([
+      { target: SHOP.entityRef },
+    ]);
   };
   app.world.actions = [];
   app.apply();

@@ -28,7 +28,7 @@ export function listRowValues(
   { clusters, getSecrets, history }: Services,
   rows: readonly WorkloadSnapshot[],
   permitted: AllowedWorkloads,
-  records: readonly AttemptRecord[] = [],
+  records: ReadonlyArray<AttemptRecord | undefined> = [],
 ): Promise<Array<RowValues | undefined>> {
   const secretsByPlace = new Map<string, Promise<string[]>>();
   const readSecrets = ({ resource }: WorkloadSnapshot) => {

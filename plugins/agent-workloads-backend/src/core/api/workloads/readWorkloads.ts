@@ -73,7 +73,10 @@ type WorkloadLookup =
 const MAX_FILTER_SCOPES = 5_000;
 const MAX_FILTER_VALUES = 50_000;
 
-const VALUE_PERMISSIONS = { ...VIEW_PERMISSIONS, ...CONTENT_PERMISSIONS };
+export const VALUE_PERMISSIONS = {
+  ...VIEW_PERMISSIONS,
+  ...CONTENT_PERMISSIONS,
+};
 
 /** Returns only what the caller may read. That includes the counts. */
 export async function listWorkloads(
@@ -397,7 +400,7 @@ async function assertMissing(
   }
 }
 
-function buildViewContext(
+export function buildViewContext(
   services: CoreServices,
   caller: ViewContext['caller'],
 ): ViewContext {

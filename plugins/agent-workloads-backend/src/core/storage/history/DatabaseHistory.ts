@@ -240,7 +240,9 @@ export class DatabaseHistory {
     const last = items.at(-1);
     return {
       items: items.map(parseAttemptRow),
-      ...(await this.count(query)),
+      ...(query.maxTotal === 0
+        ? { total: 0, ...(last && { totalCapped: true }) }
+        : await this.count(query)),
       ...(query.groupBatches && {
         batches: await countBatches(matches, items),
       }),

@@ -1,0 +1,88 @@
+import type { ListWorkloadsQuery } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { AttemptRecord } from '../../storage/history/History';
+import type { CoreServices } from '../../wiring/createCoreServices';
+import { buildArchiveQuery } from '../workloads/buildArchiveQuery';
+import type { CronRuns } from '../workloads/countCronRuns';
+import { queryLiveWorkloads } from '../workloads/queryLiveWorkloads';
+import type { WorkloadSnapshot } from '../workloads/WorkloadSnapshot';
+import {
+  countDecidableGates,
+  type ViewContext,
+} from '../workloads/workloadViews';
+import type { ScopeQuery } from './entityScope';
+
+export interface FoundRun {
+  snapshot: WorkloadSnapshot;
+  /** Set if it stands for the runs of a CronWorkflow. */
+  cronRuns?: CronRuns;
+  /** Set if it comes from the archive. */
+  record?: AttemptRecord;
+}
+
+/** Waiting runs may be older than the newest ones, so each kind has its own query. */
+const LIVE_QUERIES: readonly ListWorkloadsQuery[] = [
+  { waitingForMe: true },
+  { state: ['Suspended'] },
+  { groupCronWorkflows: true },
+];
+
+/** The first `limit` runs that match any of the queries: those that wait for the caller, then for others, then the newest. */
+export async function findLatestRuns(
+  { history, liveWorkloads }: CoreServices,
+  { queries, limit }: { queries: readonly ScopeQuery[]; limit: number },
+  view: ViewContext,
+): Promise<FoundRun[]> {
+  const live = queries
+    .flatMap(scope => LIVE_QUERIES.map(each => ({ ...scope, ...each, limit })))
+    .flatMap(query => {
+      const page = queryLiveWorkloads(liveWorkloads.list, query, view);
+      return page.items.map(snapshot => ({
+        snapshot,
+        cronRuns: page.cronRuns?.get(snapshot.uid),
+      }));
+    });
+  const pages = await Promise.all(
+    queries
+      // A run in the cluster loses its label with its Workflow, and a component's changes are often deleted.
+      .filter(scope => live.length === 0 || scope.target || scope.kubernetesId)
+      .map(scope =>
+        history.list(
+          buildArchiveQuery({ ...scope, limit, maxTotal: 0 }, view.caller),
+        ),
+      ),
+  );
+  const archived = pages
+    .flatMap(({ items }) => items)
+    .map(record => ({
+      record,
+      snapshot: liveWorkloads.getArchivedSnapshot(record),
+    }))
+    .filter(({ snapshot }) => !live.some(row => standsFor(row, snapshot)));
+  const byUid = new Map<string, FoundRun>(
+    [...archived, ...live].map(run => [run.snapshot.uid, run]),
+  );
+  const getRank = ({ snapshot }: FoundRun) =>
+    Number(snapshot.openGates.length > 0) +
+    Number(countDecidableGates(snapshot, view) > 0);
+  return [...byUid.values()]
+    .sort(
+      (a, b) =>
+        getRank(b) - getRank(a) ||
+        b.snapshot.createdAt.localeCompare(a.snapshot.createdAt),
+    )
+    .slice(0, limit);
+}
+
+/** True if the row counts the ended runs of this run's CronWorkflow, which would otherwise bury it again. */
+function standsFor(
+  { snapshot, cronRuns }: FoundRun,
+  { resource, trigger }: WorkloadSnapshot,
+): boolean {
+  return (
+    cronRuns !== undefined &&
+    (cronRuns.total > 1 || snapshot.status.finishedAt !== undefined) &&
+    snapshot.resource.cluster === resource.cluster &&
+    snapshot.resource.namespace === resource.namespace &&
+    snapshot.trigger?.cronWorkflow === trigger?.cronWorkflow
+  );
+}

@@ -1,0 +1,70 @@
+import type {
+  EntityWorkloads,
+  EntityWorkloadsQuery,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { CallContext } from '../../wiring/createCoreServices';
+import { findPipelines } from '../inventory/findPipelines';
+import { listRowValues } from '../workloads/listRowValues';
+import {
+  buildViewContext,
+  VALUE_PERMISSIONS,
+} from '../workloads/readWorkloads';
+import { toWorkloadSummary } from '../workloads/workloadViews';
+import { getEntityScope } from './entityScope';
+import { findChangePipeline } from './findChangePipeline';
+import { findLatestRuns } from './findLatestRuns';
+import { isLaunchable } from './isLaunchable';
+import { readInventory } from './readInventory';
+
+const DEFAULT_LIMIT = 5;
+
+/** All that an entity's card needs. Every entity page of the portal asks for it, so it counts nothing in the database. */
+export async function listEntityWorkloads(
+  context: CallContext,
+  query: EntityWorkloadsQuery,
+): Promise<EntityWorkloads> {
+  const { callers, clusters, credentials } = context;
+  const { cluster, namespace, pipeline, kubernetesId } = query;
+  const { entityRef, kubernetesNamespace, limit = DEFAULT_LIMIT } = query;
+  const [caller, access] = await Promise.all([
+    callers.resolve(credentials, VALUE_PERMISSIONS),
+    context.namespacePermissions.getView(credentials),
+  ]);
+  const launcher = caller.person ?? callers.toServiceLauncher(credentials);
+  const viewer = { ...access, launcher };
+  const view = buildViewContext(context, caller);
+  const scope = getEntityScope(query, readInventory(clusters, viewer));
+  const [found, changePipeline] = await Promise.all([
+    findLatestRuns(context, { queries: scope.queries, limit: limit + 1 }, view),
+    /^component:/i.test(entityRef)
+      ? findChangePipeline(context, entityRef.toLowerCase(), viewer)
+      : undefined,
+  ]);
+  const runs = found.slice(0, limit);
+  if (runs.length > 0) context.audience.add(caller);
+  const values = await listRowValues(
+    context,
+    runs.map(({ snapshot }) => snapshot),
+    caller.values,
+    runs.map(({ record }) => record),
+  );
+  const labeled = { kubernetesId, namespace: kubernetesNamespace };
+  return {
+    items: runs.map(({ snapshot, cronRuns }, index) => ({
+      ...toWorkloadSummary(snapshot, view),
+      ...values[index],
+      cronRuns,
+    })),
+    hasMore: found.length > limit,
+    hasPipelines:
+      scope.hasPipelines ||
+      (kubernetesId !== undefined &&
+        findPipelines(clusters, labeled, viewer).length > 0),
+    mayLaunch: isLaunchable(
+      context,
+      { cluster, namespace, name: pipeline },
+      viewer,
+    ),
+    changePipeline,
+  };
+}
