@@ -1,6 +1,7 @@
 import { useTheme } from '@material-ui/core/styles';
 import { hasPassed } from '../gate/context/newerRuns';
 import { NewerRunText } from '../gate/context/NewerRunText';
+import { OneLine } from '../shared/components/OneLine';
 import { useText } from '../shared/hooks/useText';
 import { toneColor } from '../shared/theme/toneColors';
 import type { InboxRow } from './inboxRows';
@@ -17,14 +18,15 @@ export const NewerRunsLine = ({ row }: { row: InboxRow }) => {
     ? toneColor(theme, 'blocked')
     : theme.palette.text.secondary;
   return (
-    <div style={{ color, overflowWrap: 'anywhere' }}>
-      <strong>{t('approvals.newer')}</strong>{' '}
+    <OneLine style={{ color }}>
+      <strong>{t('gate.newer.label')}</strong>{' '}
       <NewerRunText
         workload={row.workload}
         run={run}
         maxDifferences={MAX_DIFFERENCES}
+        isOneLine
       />
       {others.length > 0 && ` · ${t('approvals.moreNewer')}`}
-    </div>
+    </OneLine>
   );
 };

@@ -15,7 +15,6 @@ export const approvalMessages = {
   emptyPageText: 'The remaining approvals are on earlier pages.',
   keysHint: 'Press ? in the list for keyboard shortcuts.',
   keys: 'j and k: move · x: select · o: open · a: go to Approve · r: go to Reject',
-  newer: 'Newer:',
   moreNewer: 'more on the gate’s page',
   yours: 'Assigned to you',
   rejectedBy: 'rejected by {{people}}, without effect',

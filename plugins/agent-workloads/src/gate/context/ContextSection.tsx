@@ -9,6 +9,7 @@ import { useLinks } from '../../shared/hooks/useLinks';
 import { useShowMore } from '../../shared/hooks/useShowMore';
 import { useText } from '../../shared/hooks/useText';
 import type { GateReview } from '../useGateReview';
+import { arrangeValues } from './arrangeValues';
 import { OmittedFiles, TextFiles } from './ContextFiles';
 import { ContextPart } from './ContextPart';
 import { FileDeletionNote } from './FileDeletionNote';
@@ -79,7 +80,8 @@ export const ContextSection = (props: Props) => {
 function Content(props: Props & { context: GateContext }) {
   const { context, evidence = [] } = props;
   const { workload, gate, questions } = props.review;
-  const { suspend, parameters, problem } = context;
+  const { suspend, problem } = context;
+  const { ruleValues, runValues: parameters } = arrangeValues(context);
   const t = useText();
   const classes = useStyles();
   const links = useLinks();
@@ -123,6 +125,11 @@ function Content(props: Props & { context: GateContext }) {
         </p>
       )}
       {problem && <Notice severity="warning">{problem}</Notice>}
+      {ruleValues.length > 0 && (
+        <ContextPart title={t('gate.context.ruleValues')}>
+          <ValueList values={ruleValues} initialCount={Infinity} />
+        </ContextPart>
+      )}
       {/* They are what a start gate asks about. */}
       {gate.beforeStart && runValues}
       {inputs.length > 0 && (

@@ -1,6 +1,7 @@
 import { Link } from '@backstage/core-components';
 import type { WorkloadRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Facts } from '../../shared/components/Facts';
+import { MarkedValue } from '../../shared/components/MarkedValue';
 import { useLinks } from '../../shared/hooks/useLinks';
 import { useText } from '../../shared/hooks/useText';
 import { InlineValue } from './InlineValue';
@@ -11,6 +12,8 @@ export const NewerRunText = (props: {
   workload: WorkloadRef;
   run: NewerRun;
   maxDifferences?: number;
+  /** Shows values as plain text, which can be cut off. */
+  isOneLine?: boolean;
 }) => {
   const { cluster, namespace } = props.workload;
   const { name, uid, attempt, nodeId, workflowName, state, differences } =
@@ -32,12 +35,15 @@ export const NewerRunText = (props: {
   ) : (
     <>{t('gate.newer.unreadable')}</>
   );
-  const show = (value: string | undefined) =>
-    value === undefined ? (
-      <i>{t('gate.proposal.noValue')}</i>
-    ) : (
-      <InlineValue value={value} />
+  const show = (value: string | undefined) => {
+    if (value === undefined) return <i>{t('gate.proposal.noValue')}</i>;
+    if (!props.isOneLine || !value) return <InlineValue value={value} />;
+    return (
+      <bdi>
+        <MarkedValue value={value} />
+      </bdi>
     );
+  };
   const shown = differences?.slice(0, props.maxDifferences) ?? [];
   return (
     <Facts

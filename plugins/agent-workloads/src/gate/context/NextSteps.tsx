@@ -7,7 +7,7 @@ import { ContextPart } from './ContextPart';
 import type { SuspendDetails } from './plainGate';
 import { StepValues } from './StepValues';
 
-const INITIAL_COUNT = 5;
+const INITIAL_COUNT = 10;
 const PAGE_SIZE = 100;
 
 type Next = NonNullable<SuspendDetails['next']>;

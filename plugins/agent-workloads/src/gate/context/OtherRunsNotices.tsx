@@ -1,8 +1,14 @@
+import { makeStyles } from '@material-ui/core/styles';
 import { Notice } from '../../shared/components/Notice';
 import { useText } from '../../shared/hooks/useText';
 import type { GateReview } from '../useGateReview';
 import { hasPassed } from './newerRuns';
-import { NewerRunText } from './NewerRunText';
+import { NewerRunLine } from './NewerRunLine';
+
+const useStyles = makeStyles(theme => ({
+  message: { flex: 1, minWidth: 0, padding: theme.spacing(0.75, 0) },
+  icon: { [theme.breakpoints.down('xs')]: { display: 'none' } },
+}));
 
 /** The newer runs at a waiting gate, and the locks for which other runs may wait. */
 export const OtherRunsNotices = ({ review }: { review: GateReview }) => {
@@ -12,22 +18,23 @@ export const OtherRunsNotices = ({ review }: { review: GateReview }) => {
     locks = [],
   } = review.dossier.data?.context ?? {};
   const t = useText();
-  const passed = newerRuns.filter(hasPassed).length;
+  const classes = useStyles();
   return (
     <>
       {newerRuns.length > 0 && (
         <Notice
-          severity={passed > 0 ? 'warning' : 'info'}
-          title={
-            passed > 0
-              ? t('gate.newer.passed', { count: passed })
-              : t('gate.newer.waiting', { count: newerRuns.length })
-          }
-          items={newerRuns.map(run => (
-            <NewerRunText workload={review.workload} run={run} />
-          ))}
+          severity={newerRuns.some(hasPassed) ? 'warning' : 'info'}
+          classes={classes}
           gutterBottom
-        />
+        >
+          {newerRuns.map((run, index) => (
+            <NewerRunLine
+              key={run.uid ? `${run.uid}/${run.nodeId}` : index}
+              workload={review.workload}
+              run={run}
+            />
+          ))}
+        </Notice>
       )}
       {newerRunsIncomplete && (
         <Notice severity="warning" gutterBottom>

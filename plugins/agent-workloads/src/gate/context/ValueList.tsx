@@ -2,7 +2,9 @@ import { makeStyles } from '@material-ui/core/styles';
 import { Muted } from '../../shared/components/Muted';
 import { useShowMore } from '../../shared/hooks/useShowMore';
 import { useText } from '../../shared/hooks/useText';
+import type { GateValue } from './arrangeValues';
 import { FoldedText } from './FoldedText';
+import { InlineValue } from './InlineValue';
 import type { GateContext } from './plainGate';
 
 const INITIAL_COUNT = 10;
@@ -23,6 +25,14 @@ const useStyles = makeStyles(theme => ({
     },
     '& dd': { margin: 0 },
   },
+  // The bar is in the margin, so that all names stay aligned.
+  changed: {
+    '$list > &': {
+      marginLeft: -theme.spacing(1),
+      paddingLeft: theme.spacing(1) - 3,
+      borderLeft: `3px solid ${theme.palette.primary.main}`,
+    },
+  },
 }));
 
 /** Argo parameters, under the names that the template gives them. */
@@ -32,7 +42,7 @@ export const ValueList = ({
   isUnfolded,
   inner = [],
 }: {
-  values: GateContext['parameters'];
+  values: readonly GateValue[];
   initialCount?: number;
   /** Shows every value in full. */
   isUnfolded?: boolean;
@@ -63,9 +73,14 @@ export const ValueList = ({
   return (
     <>
       <dl className={classes.list}>
-        {shown.map(({ name, value, source }, index) => (
-          <div key={index}>
-            <Muted as="dt">{name}</Muted>
+        {shown.map(({ name, value, source, step, default: preset }, index) => (
+          <div
+            key={index}
+            className={preset === undefined ? undefined : classes.changed}
+          >
+            <Muted as="dt">
+              {step ? t('gate.context.inStep', { name, step }) : name}
+            </Muted>
             <dd>
               {value !== undefined && (
                 <FoldedText text={value} isValue isUnfolded={isUnfolded} />
@@ -82,6 +97,15 @@ export const ValueList = ({
                     { source },
                   )}
                 </div>
+              )}
+              {preset !== undefined && (
+                <Muted as="div" small>
+                  {preset
+                    ? t('gate.context.default', {
+                        value: <InlineValue value={preset} />,
+                      })
+                    : t('gate.context.emptyDefault')}
+                </Muted>
               )}
               {showDifference(name, value)}
             </dd>

@@ -69,7 +69,7 @@ describe('a gate beside other runs', () => {
     });
     fireEvent.click(await findButton('Approve'));
     await screen.findByText(/has just passed this gate/);
-    await screen.findByText('Newer runs have already passed this gate');
+    await screen.findByText(/^Newer runs have passed this gate/);
     expect(screen.getByLabelText(CONFIRM)).not.toBeChecked();
     expect(api.sent('/decisions')).toEqual([]);
   });

@@ -99,6 +99,37 @@ describe('a gate without a proposal', () => {
     );
   });
 
+  it('starts with the values that a rule matched, and marks changed ones', async () => {
+    const parameters = Array.from({ length: 100 }, (_, index) => ({
+      name: `p${index}`,
+      value: 'staging',
+    }));
+    await renderRun({
+      context: {
+        ...EMPTY_CONTEXT,
+        parameters,
+        groups: [
+          {
+            nodeId: 'a',
+            step: 'promote',
+            parameters: [{ name: 'p99', value: 'production' }],
+          },
+        ],
+        ruleParameters: ['p99'],
+        replacedDefaults: [{ name: 'p98', value: 'dev' }],
+      },
+    });
+    await findButton('Approve');
+    const [first] = screen.getAllByRole('heading', { level: 3 });
+    expect(first).toHaveTextContent('Values that need approval');
+    expect(getPart('Values that need approval')).toHaveTextContent(
+      'p99stagingp99 in promoteproduction',
+    );
+    expect(getPart('Run parameters')).toHaveTextContent(
+      'parametersp98stagingChanged from the default devp0',
+    );
+  });
+
   it('leaves out empty parts and unsafe links, and folds long lists', async () => {
     const parameters = Array.from({ length: 1000 }, (_, index) => ({
       name: `p${index}`,
