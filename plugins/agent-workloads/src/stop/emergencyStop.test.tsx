@@ -80,8 +80,8 @@ it('stops everything only with a reason, and says what it leaves running', async
   await userEvent.paste(' It refunds twice ');
 
   // A narrower scope without a choice must not fall back to everything.
-  await userEvent.click(screen.getByLabelText('One environment'));
-  expect(await findButton('Stop environment')).toBeDisabled();
+  await userEvent.click(screen.getByLabelText('One namespace'));
+  expect(await findButton('Stop namespace')).toBeDisabled();
   await userEvent.click(screen.getByLabelText('Everything'));
   await press('Stop everything');
 

@@ -1,16 +1,16 @@
 export const stopMessages = {
   action: 'Emergency stop',
-  hint: 'Stops this pipeline, its environment or everything.',
+  hint: 'Stops this pipeline, its namespace or everything.',
   what: 'What to stop',
   kind: {
     everything: 'Everything',
-    environment: 'One environment',
+    environment: 'One namespace',
     pipeline: 'One pipeline',
   },
-  pick: { environment: 'Environment', pipeline: 'Pipeline' },
+  pick: { environment: 'Namespace', pipeline: 'Pipeline' },
   confirm: {
     everything: 'Stop everything',
-    environment: 'Stop environment',
+    environment: 'Stop namespace',
     pipeline: 'Stop pipeline',
   },
   reason: 'Reason',
@@ -20,7 +20,7 @@ export const stopMessages = {
   argo: 'Actions and template tasks that are already running are not stopped. Cancel such tasks on their own pages: Retry then checks their approval steps again. Runs that started outside Backstage aren’t ended either: the stop holds their approvals, but they can still be resumed in Argo.',
   scope: {
     everything: 'all workloads',
-    environment: 'environment {{namespace}} ({{cluster}})',
+    environment: 'namespace {{namespace}} ({{cluster}})',
     pipeline: 'pipeline {{pipeline}} in {{namespace}} ({{cluster}})',
   },
   title: 'Emergency stop: {{scope}}',
