@@ -12,8 +12,11 @@ import { useLinks } from '../shared/hooks/useLinks';
 import { type ChosenGate, getReasonToOpenGate } from './approvable';
 import { listFailedChecks } from '../gate/evidence/boundEvidence';
 import { formatGateLabel } from '../gate/gates';
+import { formatPipeline } from '../list/formatPipeline';
 import { GateChip } from '../list/GateChip';
-import { ListRow } from '../list/ListRow';
+import { ListRowFrame } from '../list/ListRow';
+import { RowLines } from '../list/RowLines';
+import { TitleLink } from '../shared/components/TitleLink';
 import { getDraftKey, parseDraft } from '../gate/decision/draftStorage';
 import { getStoredItem } from '../shared/browserStorage';
 import { useUserEntityRef } from '../shared/hooks/usePeople';
@@ -84,10 +87,41 @@ export const ApprovalRow = (props: {
     : isNamed && formatGateLabel(t, waiting);
   const id = [workload.target, props.id, gateLabel].filter(Boolean).join(', ');
   const label = toHeadline(workload.objective) + (id && ` (${id})`);
+  const facts = [
+    me && dossier?.gate.claimedBy === me && (
+      <strong>{t('approvals.yours')}</strong>
+    ),
+    workload.requester && (
+      <EntityDisplayName
+        entityRef={workload.requester}
+        hideIcon
+        disableTooltip
+      />
+    ),
+    hasTrigger(workload) ? (
+      <RunTrigger run={workload} />
+    ) : (
+      workload.external && t('workload.meta.external')
+    ),
+    formatPipeline(workload),
+    gateLabel,
+    props.id,
+    size,
+    actions && formatTotal(t, actions),
+    listFailedChecks(actions ?? []).length > 0 && (
+      <span className={classes.danger}>{t('gate.checkFailed')}</span>
+    ),
+    destructive > 0 && (
+      <span className={classes.danger}>
+        {t('approvals.destructive', { number: String(destructive) })}
+      </span>
+    ),
+  ];
+  const warningText = warning && (
+    <span className={classes.warning}>{warning}</span>
+  );
   return (
-    <ListRow
-      title={workload.objective}
-      to={to}
+    <ListRowFrame
       start={
         onChoose && (
           <Checkbox
@@ -125,46 +159,31 @@ export const ApprovalRow = (props: {
         )
       }
     >
-      <ValueFacts values={values} />
-      <RowFacts
-        target={workload.target}
-        items={[
-          me && dossier?.gate.claimedBy === me && (
-            <strong>{t('approvals.yours')}</strong>
-          ),
-          workload.requester && (
-            <EntityDisplayName
-              entityRef={workload.requester}
-              hideIcon
-              disableTooltip
-            />
-          ),
-          hasTrigger(workload) ? (
-            <RunTrigger run={workload} />
-          ) : (
-            workload.external && t('workload.meta.external')
-          ),
-          workload.pipeline.title ?? workload.pipeline.name,
-          gateLabel,
-          props.id,
-          size,
-          actions && formatTotal(t, actions),
-          listFailedChecks(actions ?? []).length > 0 && (
-            <span className={classes.danger}>{t('gate.checkFailed')}</span>
-          ),
-          destructive > 0 && (
-            <span className={classes.danger}>
-              {t('approvals.destructive', { number: String(destructive) })}
-            </span>
-          ),
-          warning && <span className={classes.warning}>{warning}</span>,
-        ]}
-      />
+      {values.size > 0 ? (
+        <>
+          <RowLines
+            title={workload.objective}
+            to={to}
+            facts={
+              <RowFacts as="span" target={workload.target} items={facts} />
+            }
+            details={<ValueFacts values={values} />}
+          />
+          {/* Every gate with values must be opened, so that is no news. */}
+          {(problem || reason !== 'details') && <div>{warningText}</div>}
+        </>
+      ) : (
+        // These facts may be all that an approver reads, so they are never cut off.
+        <>
+          <TitleLink title={workload.objective} to={to} />
+          <RowFacts target={workload.target} items={[...facts, warningText]} />
+        </>
+      )}
       <PreviousAttemptsLine row={row} />
       <NewerRunsLine row={row} />
       {isApprovable && dossier && actions && (
         <ApprovableDetails dossier={dossier} actions={actions} />
       )}
-    </ListRow>
+    </ListRowFrame>
   );
 };

@@ -58,7 +58,9 @@ function Rejection(props: ChosenGate & { suspend?: SuspendDetails }) {
     <li style={{ display: 'grid', gap: 8, overflowWrap: 'anywhere' }}>
       <div>
         <strong>{label}</strong>
-        <ValueFacts values={values} />
+        <div>
+          <ValueFacts values={values} />
+        </div>
       </div>
       <ContextPart title={t('gate.next.reject')}>
         {suspend?.next ? (

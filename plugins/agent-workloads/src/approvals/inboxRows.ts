@@ -67,6 +67,7 @@ export function toInboxRows(
             dossier && workload.pipeline.name === row.workload.pipeline.name,
         )
         .map(({ values }) => values),
+      row.dossier?.context?.ruleParameters,
     ),
   }));
 }

@@ -20,6 +20,7 @@ export const CronRuns = ({ run }: { run: WorkloadSummary }) => {
   const locale = t('common.locale');
   return (
     <RowFacts
+      as="span"
       items={[
         <Link
           to={links.cronWorkflowRuns(run, external.cronWorkflow)}

@@ -4,6 +4,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { StatusLabel } from '../shared/components/StatusLabel';
 import { TimeLeft } from '../shared/components/Times';
+import { hasDeadline } from '../shared/format/time';
 import { useText } from '../shared/hooks/useText';
 
 /** A gate that is waiting for a decision. */
@@ -42,17 +43,24 @@ export const GateChip = (props: {
   gate: WaitingGate;
   /** Shows the gate's name instead, for runs that wait at several gates. */
   isNamed?: boolean;
+  /** For rows that have a time of their own. A deadline is still shown. */
+  omitsAge?: boolean;
   to: string;
 }) => {
-  const { gate, isNamed, to } = props;
+  const { gate, isNamed, omitsAge, to } = props;
   const name = gate.title ?? gate.name;
   return (
     <Link to={to} title={isNamed ? name : gate.approvers?.join(', ')}>
       <StatusLabel tone={gate.waitingForMe ? 'waiting' : 'idle'}>
         <span className={useStyles().name}>
           {isNamed ? name : <WaitingFor gate={gate} />}
-        </span>{' '}
-        · <TimeLeft deadline={gate.deadline} openedAt={gate.openedAt} />
+        </span>
+        {(!omitsAge || hasDeadline(gate.deadline)) && (
+          <>
+            {' · '}
+            <TimeLeft deadline={gate.deadline} openedAt={gate.openedAt} />
+          </>
+        )}
       </StatusLabel>
     </Link>
   );

@@ -10,7 +10,6 @@ import ToggleButton from '@material-ui/lab/ToggleButton';
 import ToggleButtonGroup from '@material-ui/lab/ToggleButtonGroup';
 import { ButtonRow } from '../shared/components/ButtonRow';
 import { ControlBar } from '../shared/components/ControlBar';
-import { useIsNarrow } from '../shared/hooks/useIsNarrow';
 import {
   updateFilters,
   clearFilters,
@@ -68,7 +67,10 @@ export const ListFilterBar = (props: Props) => {
   const { filters, onChange, onlyWaiting } = props;
   const t = useText();
   const classes = useStyles();
-  const isPhone = useMediaQuery<Theme>(theme => theme.breakpoints.down('xs'));
+  // Without `noSsr` the first render is that of a wide screen, which would open the filters.
+  const isPhone = useMediaQuery<Theme>(theme => theme.breakpoints.down('xs'), {
+    noSsr: true,
+  });
 
   const count = countFilters(filters);
   const [open, setOpen] = useState(count > 0 && !isPhone);
@@ -139,7 +141,6 @@ export const ListFilterBar = (props: Props) => {
 function Fields({ filters, onChange, onlyWaiting }: Props) {
   const t = useText();
   const classes = useStyles();
-  const isNarrow = useIsNarrow();
   const change = (changes: Partial<ListFilters>) =>
     onChange(updateFilters(filters, changes));
   return (
@@ -183,7 +184,7 @@ function Fields({ filters, onChange, onlyWaiting }: Props) {
           onChange={ended => change({ ended })}
         />
       )}
-      {isNarrow && !onlyWaiting && (
+      {!onlyWaiting && (
         <Select
           label={t('list.filter.sort')}
           value={filters.sort ?? '-created'}

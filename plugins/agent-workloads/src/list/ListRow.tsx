@@ -3,21 +3,30 @@ import type { ReactNode } from 'react';
 import { ButtonRow } from '../shared/components/ButtonRow';
 import { TitleLink } from '../shared/components/TitleLink';
 
+type FrameProps = { start?: ReactNode; end: ReactNode; children?: ReactNode };
+
 /** An item of a `DividedList`: a linked title with details below it. */
-export const ListRow = (props: {
-  title: string;
-  to: string;
-  start?: ReactNode;
-  end: ReactNode;
-  children?: ReactNode;
-}) => (
+export const ListRow = ({
+  title,
+  to,
+  children,
+  ...frame
+}: FrameProps & { title: string; to: string }) => (
+  <ListRowFrame {...frame}>
+    <TitleLink title={title} to={to} />
+    {children}
+  </ListRowFrame>
+);
+
+/** The same for content that has its own title. */
+export const ListRowFrame = (props: FrameProps) => (
   <li style={{ display: 'flex', alignItems: 'start' }}>
     {props.start}
-    <ButtonRow gap={12} style={{ flex: 1, minWidth: 0, alignItems: 'start' }}>
-      <div style={{ flex: '1 1 240px', minWidth: 0 }}>
-        <TitleLink title={props.title} to={props.to} />
-        {props.children}
-      </div>
+    <ButtonRow
+      gap={12}
+      style={{ flex: 1, minWidth: 0, alignItems: 'start', rowGap: 4 }}
+    >
+      <div style={{ flex: '1 1 240px', minWidth: 0 }}>{props.children}</div>
       {props.end}
     </ButtonRow>
   </li>

@@ -6,11 +6,13 @@ import { Muted } from '../shared/components/Muted';
 export const RowFacts = ({
   target,
   items,
+  as = 'div',
 }: {
   target?: string;
   items: readonly ReactNode[];
+  as?: 'div' | 'span';
 }) => (
-  <Muted as="div">
+  <Muted as={as}>
     <Facts
       items={[
         target && (

@@ -3,15 +3,14 @@ import { DividedList } from '../shared/components/DividedList';
 import { RelativeTime } from '../shared/components/Times';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
-import { CronRuns } from './CronRuns';
 import { findRowValues } from './findRowValues';
 import { formatLauncher } from './formatLauncher';
-import { ListRow } from './ListRow';
+import { ListRow, ListRowFrame } from './ListRow';
 import { type BatchCounts, BatchStates, findBatch } from './BatchStates';
 import { RowFacts } from './RowFacts';
 import { findNeededIds } from './rowIds';
+import { RunLines } from './RunLines';
 import { RunState, RunProblem } from './RunState';
-import { ValueFacts } from './ValueFacts';
 
 export const getRunKey = ({ cluster, uid, attempt }: WorkloadSummary): string =>
   `${cluster}/${uid}/${attempt}`;
@@ -21,20 +20,22 @@ export const RunList = ({
   runs,
   batches,
   inset,
+  search,
 }: {
   runs: readonly WorkloadSummary[];
   batches?: BatchCounts;
   inset?: boolean;
+  /** The text that found the runs. */
+  search?: string;
 }) => {
   const t = useText();
   const links = useLinks();
   const getId = findNeededIds(runs);
-  const valuesByRun = findRowValues(runs);
+  const valuesByRun = findRowValues(runs, search);
   return (
     <DividedList inset={inset} aria-label={t('list.table')}>
       {runs.map(run => {
         const batch = findBatch(run, batches);
-        const values = valuesByRun.get(run);
         return batch ? (
           <ListRow
             key={batch.id}
@@ -45,24 +46,21 @@ export const RunList = ({
             <RowFacts items={[t('batch.row', { count: batch.total })]} />
           </ListRow>
         ) : (
-          <ListRow
+          <ListRowFrame
             key={getRunKey(run)}
-            title={run.objective}
-            to={links.workload(run)}
             end={<RunState run={run} links={links} />}
           >
-            {values && <ValueFacts values={values} />}
-            <RowFacts
-              target={run.target}
-              items={[
+            <RunLines
+              run={run}
+              values={valuesByRun.get(run)}
+              facts={[
+                <RelativeTime at={run.createdAt} short />,
                 formatLauncher(t, run),
                 getId(run),
-                <RelativeTime at={run.createdAt} short />,
               ]}
             />
-            <CronRuns run={run} />
-            <RunProblem run={run} />
-          </ListRow>
+            <RunProblem run={run} lines={2} />
+          </ListRowFrame>
         );
       })}
     </DividedList>

@@ -24,6 +24,7 @@ export const RunState = ({
       <GateChip
         key={gate.nodeId}
         gate={gate}
+        omitsAge
         isNamed={run.gates.length > 1}
         to={links.gate(run, gate)}
       />
@@ -32,7 +33,13 @@ export const RunState = ({
 );
 
 /** Why a run failed, waits or can't start. */
-export const RunProblem = ({ run }: { run: WorkloadSummary }) => {
+export const RunProblem = ({
+  run,
+  lines,
+}: {
+  run: WorkloadSummary;
+  lines?: number;
+}) => {
   if (run.wait)
     return (
       <div style={{ overflowWrap: 'anywhere', whiteSpace: 'normal' }}>
@@ -45,5 +52,5 @@ export const RunProblem = ({ run }: { run: WorkloadSummary }) => {
   const problem = failure
     ? errorCause(failure) ?? failure
     : run.blocked ?? waiting;
-  return problem ? <TruncatedText text={problem} lines={2} /> : null;
+  return problem ? <TruncatedText text={problem} lines={lines} /> : null;
 };

@@ -4,7 +4,7 @@ import { Muted } from '../shared/components/Muted';
 import type { RowValues } from './rowValues';
 
 export const ValueFacts = ({ values }: { values: RowValues }) => (
-  <div style={{ overflowWrap: 'anywhere' }}>
+  <span style={{ overflowWrap: 'anywhere' }}>
     <Facts
       items={[...values].map(([name, value]) => (
         <>
@@ -15,5 +15,5 @@ export const ValueFacts = ({ values }: { values: RowValues }) => (
         </>
       ))}
     />
-  </div>
+  </span>
 );

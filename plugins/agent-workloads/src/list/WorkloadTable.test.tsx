@@ -1,8 +1,9 @@
-import { screen, within } from '@testing-library/react';
+import { renderHook, screen, within } from '@testing-library/react';
 import { aWorkload } from '../../dev/examples';
 import { renderPages } from '../__testUtils__';
+import { useHasSeveralOwners } from './useHasSeveralOwners';
 
-it('shows who launched a run, and the value that tells it from the others', async () => {
+it('shows who launched a run, the value that a rule matched, and the one that tells it from the others', async () => {
   const workloads = ['orders', 'billing'].map(database =>
     aWorkload(Date.now(), {
       name: `backup-${database.length}`,
@@ -12,11 +13,28 @@ it('shows who launched a run, and the value that tells it from the others', asyn
       parameters: [
         ...['a', 'b', 'c', 'd'].map(name => ({ name, value: 'same' })),
         { name: 'database', value: database },
+        { name: 'env', value: 'production' },
       ],
+      ruleParameters: ['env'],
     }),
   );
   await renderPages('/', { workloads });
-  const row = await screen.findByRole('row', { name: /database: billing/ });
+  const row = await screen.findByRole('row', {
+    name: /env: production · database: billing/,
+  });
   expect(within(row).getByRole('link', { name: /grace/ })).toBeVisible();
   expect(row).not.toHaveTextContent('same');
+  expect(screen.queryByRole('columnheader', { name: 'Owner' })).toBeNull();
+});
+
+it('keeps the owner’s column once it has told rows apart', () => {
+  const ownedBy = (...owners: string[]) =>
+    owners.map(owner => aWorkload(Date.now(), { owner }));
+  const { result, rerender } = renderHook(useHasSeveralOwners, {
+    initialProps: ownedBy('a', 'a'),
+  });
+  expect(result.current).toBe(false);
+  rerender(ownedBy('a', 'b'));
+  rerender(ownedBy('a', 'a'));
+  expect(result.current).toBe(true);
 });

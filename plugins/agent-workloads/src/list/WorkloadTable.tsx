@@ -1,33 +1,33 @@
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 import TableSortLabel from '@material-ui/core/TableSortLabel';
-import { TruncatedText } from '../shared/components/TruncatedText';
 import { type Column, DataTable } from '../shared/components/DataTable';
 import { EntityLink } from '../shared/components/EntityLink';
 import { Muted } from '../shared/components/Muted';
 import { ProgressBar } from '../shared/components/ProgressBar';
 import { RelativeTime, Elapsed } from '../shared/components/Times';
-import { TitleLink } from '../shared/components/TitleLink';
 import { useIsNarrow } from '../shared/hooks/useIsNarrow';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { type ListSort, toggleSort } from './listFilters';
 import { RowCheckbox, type Selection } from '../shared/components/RowCheckbox';
 import { type BatchCounts, BatchStates, findBatch } from './BatchStates';
-import { CronRuns, isFolded } from './CronRuns';
+import { isFolded } from './CronRuns';
 import { findRowValues } from './findRowValues';
 import { formatLauncher } from './formatLauncher';
+import { formatPipeline } from './formatPipeline';
 import { RowFacts } from './RowFacts';
 import { findNeededIds } from './rowIds';
+import { RowLines } from './RowLines';
+import { RunLines } from './RunLines';
 import { RunList, getRunKey } from './RunList';
 import { RunState, RunProblem } from './RunState';
-import { ValueFacts } from './ValueFacts';
+import { useHasSeveralOwners } from './useHasSeveralOwners';
 
 /** The server's sort key for each column. */
 const SORT_KEYS = {
   workload: 'name',
   state: 'state',
-  pipeline: 'pipeline',
   owner: 'owner',
   launched: 'created',
 } as const;
@@ -40,6 +40,8 @@ export const WorkloadTable = (props: {
   /** If set, each batch is shown as a single row. */
   batches?: BatchCounts;
   hidesPipeline?: boolean;
+  /** The text that found the workloads. */
+  search?: string;
   sort?: ListSort;
   /** Without it, people can't change the order. */
   onSort?(sort: ListSort): void;
@@ -47,14 +49,17 @@ export const WorkloadTable = (props: {
   const { workloads, batches, sort = '-created', onSort, selection } = props;
   const t = useText();
   const links = useLinks();
+  const hasSeveralOwners = useHasSeveralOwners(workloads);
   if (useIsNarrow())
-    return <RunList runs={workloads} batches={batches} inset />;
+    return (
+      <RunList runs={workloads} batches={batches} search={props.search} inset />
+    );
 
   const isSingle = (run: WorkloadSummary) => !findBatch(run, batches);
   // Stopping or deleting a folded row would reach only its newest run.
   const isChoosable = (run: WorkloadSummary) => isSingle(run) && !isFolded(run);
   const getId = findNeededIds(workloads);
-  const valuesByRun = findRowValues(workloads);
+  const valuesByRun = findRowValues(workloads, props.search);
   const heading = (name: keyof typeof SORT_KEYS) => {
     const key = SORT_KEYS[name];
     const title = t(`list.column.${name}`);
@@ -75,45 +80,44 @@ export const WorkloadTable = (props: {
       ),
     } as const;
   };
-  const pipelineColumn: Column<WorkloadSummary> = {
-    ...heading('pipeline'),
-    width: '15%',
-    render: ({ pipeline }) => (
-      <TruncatedText text={pipeline.title ?? pipeline.name} />
-    ),
+  const ownerColumn: Column<WorkloadSummary> = {
+    ...heading('owner'),
+    width: '12%',
+    render: ({ owner }) => <EntityLink entityRef={owner} />,
   };
+  // Sorting by a column puts equal values on a page, and its heading must stay to reverse that.
+  const showsOwner = hasSeveralOwners || sort.endsWith('owner');
   const columns: Array<Column<WorkloadSummary>> = [
     {
       ...heading('workload'),
       render: run => {
         const batch = findBatch(run, batches);
-        const values = valuesByRun.get(run);
         return batch ? (
-          <>
-            <TitleLink title={run.objective} to={links.batch(batch.id)} />
-            <RowFacts items={[t('batch.row', { count: batch.total })]} />
-          </>
+          <RowLines
+            title={run.objective}
+            to={links.batch(batch.id)}
+            facts={
+              <RowFacts items={[t('batch.row', { count: batch.total })]} />
+            }
+          />
         ) : (
-          <>
-            <TitleLink title={run.objective} to={links.workload(run)} />
-            {values && <ValueFacts values={values} />}
-            <RowFacts
-              target={run.target}
-              items={[
-                formatLauncher(t, run),
-                run.attempt > 1 &&
-                  t('list.attempt', { attempt: String(run.attempt) }),
-                getId(run),
-              ]}
-            />
-            <CronRuns run={run} />
-          </>
+          <RunLines
+            run={run}
+            values={valuesByRun.get(run)}
+            facts={[
+              formatLauncher(t, run),
+              run.attempt > 1 &&
+                t('list.attempt', { attempt: String(run.attempt) }),
+              !props.hidesPipeline && formatPipeline(run),
+              getId(run),
+            ]}
+          />
         );
       },
     },
     {
       ...heading('state'),
-      width: 312,
+      width: 320,
       render: run =>
         !isSingle(run) ? (
           <BatchStates run={run} batches={batches} />
@@ -128,12 +132,7 @@ export const WorkloadTable = (props: {
           </div>
         ),
     },
-    ...(props.hidesPipeline ? [] : [pipelineColumn]),
-    {
-      ...heading('owner'),
-      width: '12%',
-      render: ({ owner }) => <EntityLink entityRef={owner} />,
-    },
+    ...(showsOwner ? [ownerColumn] : []),
     {
       ...heading('launched'),
       width: 152,
@@ -181,6 +180,7 @@ export const WorkloadTable = (props: {
       getDeps={run => [
         t,
         links,
+        showsOwner,
         getId(run),
         [...(valuesByRun.get(run)?.keys() ?? [])].join(),
         selection?.chosen,

@@ -1,10 +1,18 @@
-import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  toSearchText,
+  type WorkloadSummary,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { pickRowValues, toRowValues, type RowValues } from './rowValues';
 
-/** For each run that has parameters, those that tell it from the other runs of its pipeline. If none does, the first ones. */
+/**
+ * For each run that has parameters: those that a rule matched, one that the search found, and those that tell it from
+ * the other runs of its pipeline. If there are none of these, the first ones.
+ */
 export function findRowValues(
   runs: readonly WorkloadSummary[],
+  search = '',
 ): ReadonlyMap<WorkloadSummary, RowValues> {
+  const needle = toSearchText(search.trim());
   const rows = runs.flatMap(run =>
     run.parameters?.length ? { run, values: toRowValues(run.parameters) } : [],
   );
@@ -13,15 +21,24 @@ export function findRowValues(
       const peers = rows
         .filter(other => other.run.pipeline.name === run.pipeline.name)
         .map(other => other.values);
+      const found = run.parameters?.find(
+        ({ value = '' }) => needle && toSearchText(value).includes(needle),
+      );
+      const first = [
+        ...(run.ruleParameters ?? []),
+        ...(found ? [found.name] : []),
+      ];
       // A list has less room than the inbox, and nobody decides from it.
-      const differing = new Map(
-        [...values].filter(([name, value]) =>
-          peers.some(peer => peer.get(name) !== value),
+      const telling = new Map(
+        [...values].filter(
+          ([name, value]) =>
+            first.includes(name) ||
+            peers.some(peer => peer.get(name) !== value),
         ),
       );
       return [
         run,
-        pickRowValues(differing.size > 0 ? differing : values, peers),
+        pickRowValues(telling.size > 0 ? telling : values, peers, first),
       ];
     }),
   );

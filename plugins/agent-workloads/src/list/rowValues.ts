@@ -18,7 +18,12 @@ export function listRowValues({
   context,
   questions,
 }: Pick<GateDossier, 'context' | 'questions'>): RowValues {
-  const { inputs = [], groups = [], parameters = [] } = context ?? {};
+  const {
+    inputs = [],
+    groups = [],
+    parameters = [],
+    ruleParameters = [],
+  } = context ?? {};
   // Innermost first.
   const inherited = [
     ...groups.flatMap(group => group.parameters),
@@ -37,7 +42,10 @@ export function listRowValues({
     const hasConflict = values.has(name) && values.get(name) !== value;
     values.set(name, hasConflict ? undefined : getFixedValue(input));
   }
-  const names = new Set([...inputs, ...inherited].map(({ name }) => name));
+  const names = new Set([
+    ...ruleParameters,
+    ...[...inputs, ...inherited].map(({ name }) => name),
+  ]);
   return toRowValues(
     [...names].map(name => ({ name, value: values.get(name) })),
   );
@@ -71,13 +79,22 @@ function shorten(value: string): string {
   return ends.replace(/\p{Surrogate}/gu, '');
 }
 
-/** The few values that fit a row, in their original order. */
+/** The few values that fit a row: those named in `first`, then the others in their original order. */
 export function pickRowValues(
   values: RowValues,
   rows: readonly RowValues[],
+  first: readonly string[] = [],
 ): RowValues {
-  const shown = rankNames(values, rows).slice(0, MAX_SHOWN);
-  return new Map([...values].filter(([name]) => shown.includes(name)));
+  const pinned = first.flatMap(name =>
+    [...values].filter(([each]) => each === name),
+  );
+  const shown = [
+    ...new Set([...pinned.map(([name]) => name), ...rankNames(values, rows)]),
+  ].slice(0, MAX_SHOWN);
+  return new Map([
+    ...pinned,
+    ...[...values].filter(([name]) => shown.includes(name)),
+  ]);
 }
 
 /** First the names that are needed to tell this row from the others, then others whose values vary, then the rest. */

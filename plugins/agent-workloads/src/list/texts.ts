@@ -10,7 +10,7 @@ export const listMessages = {
     failures24h: 'Failed in 24h',
   },
   filter: {
-    text: 'Search by title or ID',
+    text: 'Search by title, ID or value',
     clearText: 'Clear search',
     state: 'State',
     anyState: 'Any state',
@@ -62,7 +62,6 @@ export const listMessages = {
   column: {
     workload: 'Workload',
     owner: 'Owner',
-    pipeline: 'Pipeline',
     state: 'State',
     launched: 'Launched',
   },

@@ -106,6 +106,7 @@ function PageOfWorkloads(props: {
         selection={
           filters.archived ? undefined : { chosen, onChoose: setChosen }
         }
+        search={filters.text}
         sort={filters.sort}
         onSort={sort => onChange(updateFilters(filters, { sort }))}
       />

@@ -1,0 +1,30 @@
+import type { ReactNode } from 'react';
+import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Facts } from '../shared/components/Facts';
+import { useLinks } from '../shared/hooks/useLinks';
+import { CronRuns, isFolded } from './CronRuns';
+import { RowFacts } from './RowFacts';
+import { RowLines } from './RowLines';
+import type { RowValues } from './rowValues';
+import { ValueFacts } from './ValueFacts';
+
+/** The two lines of a run, in a table or a list. */
+export const RunLines = (props: {
+  run: WorkloadSummary;
+  values?: RowValues;
+  facts: readonly ReactNode[];
+}) => {
+  const { run, values, facts } = props;
+  const details = [
+    isFolded(run) && <CronRuns run={run} />,
+    values && values.size > 0 && <ValueFacts values={values} />,
+  ];
+  return (
+    <RowLines
+      title={run.objective}
+      to={useLinks().workload(run)}
+      facts={<RowFacts as="span" target={run.target} items={facts} />}
+      details={details.some(Boolean) && <Facts items={details} />}
+    />
+  );
+};
