@@ -5,20 +5,7 @@ import { TitleLink } from '../shared/components/TitleLink';
 
 type FrameProps = { start?: ReactNode; end: ReactNode; children?: ReactNode };
 
-/** An item of a `DividedList`: a linked title with details below it. */
-export const ListRow = ({
-  title,
-  to,
-  children,
-  ...frame
-}: FrameProps & { title: string; to: string }) => (
-  <ListRowFrame {...frame}>
-    <TitleLink title={title} to={to} />
-    {children}
-  </ListRowFrame>
-);
-
-/** The same for content that has its own title. */
+/** An item of a `DividedList`, for content that has its own title. */
 export const ListRowFrame = (props: FrameProps) => (
   <li style={{ display: 'flex', alignItems: 'start' }}>
     {props.start}
@@ -30,6 +17,19 @@ export const ListRowFrame = (props: FrameProps) => (
       {props.end}
     </ButtonRow>
   </li>
+);
+
+/** An item of a `DividedList`: a linked title with details below it. */
+export const ListRow = ({
+  title,
+  to,
+  children,
+  ...frame
+}: FrameProps & { title: string; to: string }) => (
+  <ListRowFrame {...frame}>
+    <TitleLink title={title} to={to} />
+    {children}
+  </ListRowFrame>
 );
 
 /** The placeholder for a list or a table while it loads. */
