@@ -77,9 +77,11 @@ export const LaunchPage = () => {
                 pipelines={items}
                 more={more}
                 user={user}
-                earlier={earlier instanceof Error ? undefined : earlier}
-                schedule={schedule}
-                batch={batch}
+                source={{
+                  earlier: earlier instanceof Error ? undefined : earlier,
+                  schedule,
+                  batch,
+                }}
               />
             ) : (
               <EmptyState

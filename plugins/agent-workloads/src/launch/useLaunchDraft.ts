@@ -16,7 +16,7 @@ import {
 import { EMPTY_FORM, type LaunchForm } from './launchForm';
 import { getFormParams } from './initialForm';
 
-type Input = {
+export type LaunchInput = {
   typed: LaunchForm;
   /** Undefined if the workload is launched once. */
   repeat?: TimingForm;
@@ -25,7 +25,7 @@ type Input = {
   /** The user has given up the approvers of the copied run or the schedule, which have no field. */
   usesPipelineRules?: boolean;
 };
-type StoredDraft = Input & { idempotencyKey: string };
+type StoredDraft = LaunchInput & { idempotencyKey: string };
 
 const KEY_PREFIX = 'agent-workloads.launch ';
 /** Part of the key in the browser's store, because another version of the page may have other fields. */
@@ -34,9 +34,9 @@ const FIELDS = Object.keys({ ...EMPTY_FORM, ...getDefaultTiming() }).join();
 /** The user's input in the launch form. It survives a reload, except for typed secrets. A link with values starts a new form. */
 export function useLaunchDraft(
   user: string,
-  start: Input,
+  start: LaunchInput,
   pipeline: PipelineView | undefined,
-): StoredDraft & { change(input: Partial<Input>): void; clear(): void } {
+): StoredDraft & { change(input: Partial<LaunchInput>): void; clear(): void } {
   const query = getFormParams(useSearchParams()[0]).toString();
   const isNewForm = useNavigationType() === NavigationType.Push && query !== '';
   const storageKey = omitSecretsFromKey(
@@ -53,7 +53,7 @@ export function useLaunchDraft(
   useEffect(() => write(storageKey, text), [storageKey, text]);
   useEffect(cleanOldDrafts, []);
   // Changed input is a different launch, so it needs a new idempotency key.
-  const change = (input: Partial<Input>) =>
+  const change = (input: Partial<LaunchInput>) =>
     setDraft({ ...draft, ...input, idempotencyKey: newIdempotencyKey() });
   return { ...draft, change, clear: () => write(storageKey, 'null') };
 }
