@@ -1,8 +1,10 @@
+import type { ComponentProps, ReactNode } from 'react';
 import {
   LAUNCH_CHOICES,
   type LaunchField,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { FormField } from './FormField';
+import { SearchableChoice } from './SearchableChoice';
 import { ValueField } from './ValueField';
 import { useText } from '../shared/hooks/useText';
 
@@ -10,6 +12,9 @@ const hasTranslation = (
   choice: string,
 ): choice is keyof typeof LAUNCH_CHOICES =>
   Object.hasOwn(LAUNCH_CHOICES, choice);
+
+/** A longer list doesn't fit on a small screen, and gets a search. */
+const MAX_DROPDOWN_CHOICES = 12;
 
 const INPUT_MODES: Partial<Record<string, 'numeric' | 'decimal'>> = {
   integer: 'numeric',
@@ -25,13 +30,15 @@ export const SchemaField = (props: {
   required?: boolean;
   /** Translated texts. Without them, those of the schema appear. */
   label?: string;
-  help?: string;
+  help?: ReactNode;
   problem?: string;
   /** True if an empty text replaces the default. */
   staysEmpty?: boolean;
   isSecret?: boolean;
   /** True if the value is the pipeline's own. */
   isDefault?: boolean;
+  /** Warns of a text that looks like broken JSON. */
+  checksJson?: ComponentProps<typeof ValueField>['checksJson'];
   onChange(value: string): void;
 }) => {
   const {
@@ -39,6 +46,7 @@ export const SchemaField = (props: {
     staysEmpty,
     isSecret,
     isDefault,
+    checksJson,
     help = schema.description,
     ...field
   } = props;
@@ -63,22 +71,38 @@ export const SchemaField = (props: {
   // A copy can have a value that the pipeline does not take any more.
   if (value && options && !choices?.includes(value))
     options.push([value, t('launch.form.notAChoice', { value })]);
+  const note = defaultValue && value ? empty : undefined;
   const common = {
     label: schema.title,
     ...field,
     placeholder: defaultValue ? empty : undefined,
-    help: [help, defaultValue && value && empty].filter(Boolean).join(' '),
+    help:
+      help && note ? (
+        <>
+          {help} {note}
+        </>
+      ) : (
+        help || note
+      ),
   };
-  return options ? (
-    <FormField
-      {...common}
-      options={props.required ? options : [['', empty], ...options]}
-    />
-  ) : (
+  if (options) {
+    const Choice =
+      (choices?.length ?? 0) > MAX_DROPDOWN_CHOICES
+        ? SearchableChoice
+        : FormField;
+    return (
+      <Choice
+        {...common}
+        options={props.required ? options : [['', empty], ...options]}
+      />
+    );
+  }
+  return (
     <ValueField
       {...common}
       isSecret={isSecret}
       isDefault={isDefault}
+      checksJson={checksJson}
       // Only the text of a parameter has rows.
       isProse={uiOptions?.rows === undefined}
       multiline={schema['ui:widget'] === 'textarea'}

@@ -10,6 +10,7 @@ import { useText } from '../shared/hooks/useText';
 import { toneColor } from '../shared/theme/toneColors';
 import { describeHidden } from './describeHidden';
 import { FormField } from './FormField';
+import { isBrokenJson } from './isBrokenJson';
 
 /** The space between two words is a trailing one for this long. */
 const TYPING_PAUSE_MS = 1000;
@@ -30,9 +31,11 @@ export const ValueField = (
     isProse?: boolean;
     /** The pipeline's author wrote the value, and so presumably meant it. */
     isDefault?: boolean;
+    /** The parameter, if the field should warn of broken JSON. */
+    checksJson?: Parameters<typeof isBrokenJson>[1];
   },
 ) => {
-  const { isSecret, isProse, isDefault, ...field } = props;
+  const { isSecret, isProse, isDefault, checksJson, ...field } = props;
   const { label, value, minRows = 1, onChange } = field;
   const t = useText();
   const classes = useStyles();
@@ -42,6 +45,10 @@ export const ValueField = (
   const separator = minRows > 1 ? /(\S)[ \n]$/ : /(\S) $/;
   const checked = value === settled ? value : value.replace(separator, '$1');
   const warning = isDefault ? '' : describeHidden(t, checked, isProse);
+  // JSON is broken while it is being typed, so the warning waits for a pause.
+  const hasBrokenJson =
+    checksJson &&
+    [settled, value].every(text => isBrokenJson(text, checksJson));
   const isMasked = isSecret && !isRevealed;
   return (
     <FormField
@@ -64,22 +71,31 @@ export const ValueField = (
         )
       }
       warning={
-        warning && (
-          <span className={classes.warning}>
-            <span role="alert">{warning}</span>{' '}
-            <Button
-              size="small"
-              color="primary"
-              className={classes.remove}
-              aria-label={t('launch.hidden.removeFrom', { label })}
-              onClick={() => {
-                onChange(removeHidden(value, isProse));
-                input.current?.focus();
-              }}
-            >
-              {t('launch.hidden.remove')}
-            </Button>
-          </span>
+        (warning || hasBrokenJson) && (
+          <>
+            {hasBrokenJson && (
+              <span role="alert" className={classes.warning}>
+                {t('launch.form.brokenJson')}
+              </span>
+            )}
+            {warning && (
+              <span className={classes.warning}>
+                <span role="alert">{warning}</span>{' '}
+                <Button
+                  size="small"
+                  color="primary"
+                  className={classes.remove}
+                  aria-label={t('launch.hidden.removeFrom', { label })}
+                  onClick={() => {
+                    onChange(removeHidden(value, isProse));
+                    input.current?.focus();
+                  }}
+                >
+                  {t('launch.hidden.remove')}
+                </Button>
+              </span>
+            )}
+          </>
         )
       }
     />

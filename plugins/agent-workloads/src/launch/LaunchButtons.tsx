@@ -5,21 +5,16 @@ import { useText } from '../shared/hooks/useText';
 
 /** The buttons that submit the form. `children` are the quieter ones beside them. */
 export const LaunchButtons = (props: {
-  /** The texts of what the form does. */
-  action: 'launch.submit' | 'schedule.repeat' | 'schedule.change';
+  label: string;
   targetCount: number;
   isPending: boolean;
   isDone: boolean;
   onSubmit(tryFirst: boolean): void;
   children: ReactNode;
 }) => {
-  const { action, targetCount, isPending, isDone, onSubmit } = props;
+  const { label, targetCount, isPending, isDone, onSubmit } = props;
   const t = useText();
   const isBatch = targetCount > 1;
-  const label =
-    isBatch && action === 'launch.submit'
-      ? t('launch.targets.tryFirst')
-      : t(`${action}.button`);
   return (
     <ButtonRow gap={16}>
       <ButtonRow style={{ marginRight: 'auto' }}>
@@ -30,7 +25,7 @@ export const LaunchButtons = (props: {
           disabled={isDone}
           onClick={() => onSubmit(true)}
         >
-          {isPending ? t(`${action}.pending`) : label}
+          {label}
         </Button>
         {isBatch && (
           <Button

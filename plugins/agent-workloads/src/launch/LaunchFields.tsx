@@ -185,7 +185,8 @@ export const LaunchFields = (
         )}
         <Fold title={t('launch.form.advanced')} {...getState(advanced)}>
           <Fields {...props} fields={advanced} />
-          {manifest && (
+          {/* The manifest is in the terms of agents, and most of it doesn't apply to an ordinary job. */}
+          {manifest && !connected && (
             <div style={{ gridColumn: '1 / -1', minWidth: 0 }}>
               <LazyDetails summary={t('launch.form.manifest')}>
                 <YamlSnippet text={manifest} />

@@ -49,6 +49,49 @@ describe('LaunchPage', () => {
     expect(launch).not.toHaveBeenCalled();
   });
 
+  it('has no words of agents, searches long choices, and launches broken JSON after a warning', async () => {
+    const regions = Array.from({ length: 200 }, (_, i) => `region-${i}`);
+    const parameters = [
+      { name: 'region', default: 'region-0', enum: regions, required: false },
+      { name: 'providers', default: '["a"]', required: false },
+    ];
+    const { api, container } = await renderPages('/launch?repeat=true', {
+      pipelines: ['Imagery', 'Backup'].map(title =>
+        aPipeline({
+          name: title.toLowerCase(),
+          connected: true,
+          title,
+          description: 'See [the runbook](https://wiki.example.com/).',
+          parameters,
+        }),
+      ),
+    });
+    await field(/^Title/);
+    expect(container).not.toHaveTextContent(
+      /agent(?![- ]workloads)|objective|environment/i,
+    );
+    await choosePipeline(/^Imagery/);
+    expect(
+      await screen.findByRole('link', { name: 'the runbook' }),
+    ).toBeVisible();
+    await userEvent.click(screen.getByRole('checkbox'));
+    await userEvent.type(await field(/^Providers/), ',');
+    const region = await field(/^Region/);
+    expect(region).toHaveValue('Default: region-0');
+    await userEvent.tripleClick(region);
+    await userEvent.paste('-137');
+    await userEvent.click(screen.getByRole('option'));
+    await screen.findByText(/isn’t valid JSON/, {}, { timeout: 5000 });
+    await expectNoA11yProblems(container);
+    const launch = jest.spyOn(api, 'launch');
+    await press('Launch');
+    await waitFor(() => expect(launch).toHaveBeenCalled());
+    expect(launch.mock.lastCall?.[0].parameters).toEqual({
+      region: 'region-137',
+      providers: '["a"],',
+    });
+  });
+
   it('asks only for the parameters of a connected template', async () => {
     const parameters = [
       { name: 'prefix', default: 'scratch', required: false },

@@ -114,8 +114,11 @@ export const LaunchPanel = (props: {
     hasName: !schedule,
   });
   const terms = dryRun?.terms ?? { ...pipeline?.terms, ...derived.hiddenTerms };
-  const newAction = repeat ? 'schedule.repeat' : 'launch.submit';
-  const action = schedule ? 'schedule.change' : newAction;
+  const formatAction = (key: 'button' | 'pending' | 'failed') => {
+    if (schedule) return t(`schedule.change.${key}`);
+    if (isBatch && key === 'button') return t('launch.targets.tryFirst');
+    return t(repeat ? `schedule.repeat.${key}` : `launch.submit.${key}`);
+  };
 
   const fields = {
     form,
@@ -221,7 +224,13 @@ export const LaunchPanel = (props: {
           manifest={dryRun?.manifest}
         />
       ) : (
-        <TaskFields {...fields} pipeline={{ parameters: [] }} />
+        <TaskFields
+          {...fields}
+          pipeline={{
+            parameters: [],
+            connected: pipelines.every(each => each.connected),
+          }}
+        />
       )}
       {!schedule && !isBatch && (
         <RepeatFields
@@ -237,13 +246,13 @@ export const LaunchPanel = (props: {
         warnings={dryRun?.warnings ?? []}
       />
       {launch.error && (
-        <ErrorAlert title={t(`${action}.failed`)} error={launch.error} />
+        <ErrorAlert title={formatAction('failed')} error={launch.error} />
       )}
       {pipeline && (
         <ApprovalSummary {...{ pipeline, terms, dryRun, isBatch }} />
       )}
       <LaunchButtons
-        action={action}
+        label={formatAction(launch.isPending ? 'pending' : 'button')}
         targetCount={targets.length}
         isPending={launch.isPending}
         isDone={launch.data === 'launched'}

@@ -4,6 +4,7 @@ import {
   parameterFields,
   type PipelineView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Description } from '../form/Description';
 import { SchemaField } from '../form/SchemaField';
 import { getParameterValue } from '../form/getParameterValue';
 import {
@@ -15,10 +16,13 @@ import {
 import { Muted } from '../shared/components/Muted';
 import { useText } from '../shared/hooks/useText';
 
+/** A longer default, such as a list in JSON, gets a whole row. */
+const MAX_NARROW_LENGTH = 40;
+
 const useStyles = makeStyles(theme => ({
   fields: {
     display: 'grid',
-    gridTemplateColumns: 'repeat(auto-fit, minmax(min(260px, 100%), 1fr))',
+    gridTemplateColumns: 'repeat(auto-fit, minmax(min(340px, 100%), 1fr))',
     gap: theme.spacing(2.5, 2),
     '& label': {
       maxWidth: 'calc(100% - 28px)',
@@ -70,13 +74,11 @@ export const ParameterList = (props: {
           const shownDefault = hidesDefault ? undefined : field.default;
           const fallback = isEmptied ? preselected : shownDefault;
           const isSecret = isSecretParameter(parameter);
+          const isWide =
+            parameter.type === 'text' ||
+            (!field.enum && (field.default?.length ?? 0) > MAX_NARROW_LENGTH);
           return (
-            <div
-              key={name}
-              className={
-                parameter.type === 'text' ? classes.wide : classes.narrow
-              }
-            >
+            <div key={name} className={isWide ? classes.wide : classes.narrow}>
               <SchemaField
                 schema={{
                   ...field,
@@ -87,6 +89,10 @@ export const ParameterList = (props: {
                       ? maskByName(name, fallback)
                       : fallback,
                 }}
+                help={
+                  field.description && <Description text={field.description} />
+                }
+                checksJson={parameter}
                 required={parameter.required}
                 value={isEmptied ? '' : value}
                 isSecret={isSecret}

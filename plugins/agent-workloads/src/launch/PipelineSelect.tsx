@@ -3,6 +3,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import TextField from '@material-ui/core/TextField';
 import Autocomplete from '@material-ui/lab/Autocomplete';
 import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Description } from '../form/Description';
 import { findPipelines } from '../list/findPipelines';
 import { Muted } from '../shared/components/Muted';
 import { useEnvironments } from '../shared/hooks/useEnvironments';
@@ -85,7 +86,9 @@ export const PipelineSelect = (props: {
           <Muted as="div">
             {pipeline.problems.length > 0
               ? t('launch.pipeline.problems')
-              : pipeline.description}
+              : pipeline.description && (
+                  <Description text={pipeline.description} inline />
+                )}
           </Muted>
         </div>
       )}
@@ -95,7 +98,10 @@ export const PipelineSelect = (props: {
           required
           label={t('launch.pipeline.title')}
           error={problem !== undefined}
-          helperText={problem ?? value?.description}
+          helperText={
+            problem ??
+            (value?.description && <Description text={value.description} />)
+          }
         />
       )}
     />

@@ -116,6 +116,8 @@ export const launchMessages = {
     parameterDefault: 'Default: {{value}}',
     parameterEmpty: 'Stays empty',
     notAChoice: '{{value}} (not available)',
+    noMatch: 'No matching values',
+    brokenJson: 'This isn’t valid JSON. Check its quotes, commas and brackets.',
     parameterUnset: 'Pipeline default',
     yes: 'Yes',
     no: 'No',

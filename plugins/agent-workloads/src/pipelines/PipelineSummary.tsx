@@ -2,11 +2,11 @@ import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workl
 import { Link } from '@backstage/core-components';
 import { LaunchHint } from '../entity/LaunchHint';
 import { useListedEnvironment } from '../entity/useListedEnvironment';
+import { Description } from '../form/Description';
 import { formatStartApproval } from '../gate/decision/formatStartApproval';
 import { formatApproval } from '../launch/formatApproval';
 import { formatBudget } from './formatBudget';
 import { PipelineContainers } from './PipelineContainers';
-import { TruncatedText } from '../shared/components/TruncatedText';
 import { Definitions } from '../shared/components/Definitions';
 import { EntityLink } from '../shared/components/EntityLink';
 import { Muted } from '../shared/components/Muted';
@@ -25,14 +25,16 @@ export function PipelineSummary({ pipeline }: { pipeline: PipelineView }) {
   return (
     <div style={{ display: 'grid', gap: 12, margin: '8px 0 20px' }}>
       {description && (
-        <Muted>
-          <TruncatedText text={description} lines={3} />
+        <Muted dir="auto">
+          <Description text={description} />
         </Muted>
       )}
       <Definitions
         items={[
           [
-            t('entity.environment'),
+            t(
+              pipeline.connected ? 'pipelines.namespace' : 'entity.environment',
+            ),
             <Link
               key="environment"
               to={`${links.pipelines()}?${new URLSearchParams({

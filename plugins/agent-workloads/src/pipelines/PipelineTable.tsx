@@ -1,4 +1,5 @@
 import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Description } from '../form/Description';
 import { canLaunch } from '../shared/canLaunch';
 import { type Column, DataTable } from '../shared/components/DataTable';
 import { findOutdatedReasons, type PipelineGroup } from './groupPipelines';
@@ -40,7 +41,9 @@ export function PipelineTable(props: {
             to={links.pipeline(pipeline, 'runs')}
           />
           <Muted>
-            <TruncatedText text={description} />
+            <TruncatedText text={description}>
+              <Description text={description} inline />
+            </TruncatedText>
           </Muted>
           <OutdatedLabel reasons={findOutdatedReasons(group, pipeline)} />
           {mayLaunch &&

@@ -162,6 +162,26 @@ it('offers only a launch in a connected namespace', async () => {
   ).toEqual(['deploy', 'Launch']);
 });
 
+it.each([
+  ['/pipelines', 1, 'deploy'],
+  ['/pipelines/embedded/team/deploy/runs', 1, 'Namespace'],
+  ['/pipelines', 0, 'No pipelines available'],
+  ['/launch', 0, 'No pipelines available'],
+])(
+  'has no words of agents at %s with %i connected pipelines',
+  async (path, count, text) => {
+    const deploy = { ...aPipeline('team', 'deploy'), connected: true };
+    const { container } = await renderPages(path, {
+      environments: [],
+      pipelines: [deploy].slice(0, count),
+    });
+    await screen.findByText(text);
+    expect(container).not.toHaveTextContent(
+      /agent(?! workloads)|objective|environment/i,
+    );
+  },
+);
+
 it('shows results and unfinished runs, and says what is hidden or unreadable', async () => {
   const activity = {
     items: [

@@ -47,7 +47,7 @@ export const PipelinesPage = () => {
       { ...(q && { q }), ...(isOutdated && { outdated: 'true' }) },
       { replace: true },
     );
-  const mayCreate = environments.data?.mayCreate;
+  const createLink = environments.data?.mayCreate && newEnvironmentLink;
   const loading = { errorTitle: t('launch.pipeline.failed'), skeleton: 240 };
   const getEmptyState = () => {
     if (search)
@@ -57,11 +57,9 @@ export const PipelinesPage = () => {
       };
     if (onlyOutdated)
       return { title: t('updates.none'), text: t('updates.noneText') };
-    return {
-      title: t('pipelines.empty'),
-      text: t('pipelines.emptyText'),
-      action: !mayCreate && t('pipelines.emptyAsk'),
-    };
+    return createLink
+      ? { title: t('pipelines.empty'), text: t('pipelines.emptyText') }
+      : { title: t('launch.pipeline.empty'), text: t('pipelines.emptyAsk') };
   };
   return (
     <>
@@ -94,12 +92,8 @@ export const PipelinesPage = () => {
             {t('updates.title')}
           </ButtonLink>
         )}
-        {mayCreate && newEnvironmentLink && (
-          <ButtonLink
-            to={newEnvironmentLink}
-            variant="outlined"
-            color="primary"
-          >
+        {createLink && (
+          <ButtonLink to={createLink} variant="outlined" color="primary">
             {t('pipelines.newEnvironment')}
           </ButtonLink>
         )}
