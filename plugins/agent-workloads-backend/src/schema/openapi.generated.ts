@@ -2698,7 +2698,7 @@ export const spec = {
           "content": {
             "application/json": {
               "schema": {
-                "$ref": "#/components/schemas/LaunchRequest"
+                "$ref": "#/components/schemas/WorkloadLaunch"
               },
               "example": {
                 "cluster": "production",
@@ -12875,6 +12875,166 @@ export const spec = {
           "cluster",
           "namespace",
           "objective",
+          "pipeline"
+        ],
+        "properties": {
+          "cluster": {
+            "type": "string",
+            "maxLength": 63,
+            "description": "The cluster to launch in, by its name in app-config."
+          },
+          "namespace": {
+            "type": "string",
+            "maxLength": 63,
+            "description": "The namespace to launch in. It must be an environment (a namespace prepared for agent runs), or be listed in `agentWorkloads.connectedNamespaces`."
+          },
+          "name": {
+            "type": "string",
+            "maxLength": 52,
+            "description": "The name of the workload to create. Default: the pipeline's name with a generated suffix, which is the same for the same idempotency key."
+          },
+          "objective": {
+            "type": "string",
+            "minLength": 1,
+            "maxLength": 32768,
+            "description": "The task for the agent, in natural language. It also serves as the workload's title."
+          },
+          "owner": {
+            "type": "string",
+            "maxLength": 253,
+            "description": "The entity ref of the user or group that owns the workload, such as `group:default/payments`. It must be the caller, which is the default, or one of their groups. Ignored in namespaces listed in `agentWorkloads.connectedNamespaces`."
+          },
+          "jobId": {
+            "type": "string",
+            "maxLength": 63,
+            "description": "An identifier that all attempts of the workload share. It is part of the S3 keys of their artifacts, and the pipeline receives it as the parameter `job_id`. Default: the workload's name."
+          },
+          "targetUrls": {
+            "type": "array",
+            "maxItems": 50,
+            "description": "The URLs of the websites for the agent to work on. They are refused if the pipeline has no parameter `target_urls`.",
+            "items": {
+              "type": "string",
+              "maxLength": 1024
+            }
+          },
+          "targetBucket": {
+            "type": "string",
+            "maxLength": 63,
+            "description": "The S3 bucket for the run's artifacts. It must be the environment's bucket, which is the default."
+          },
+          "targetPrefix": {
+            "type": "string",
+            "maxLength": 200,
+            "description": "The prefix of the S3 keys under which the run's artifacts are stored. It is refused if the pipeline has no parameter `prefix`. Default: `runs`."
+          },
+          "pipeline": {
+            "type": "object",
+            "additionalProperties": false,
+            "description": "The pipeline that the workload runs.",
+            "required": [
+              "name"
+            ],
+            "properties": {
+              "name": {
+                "type": "string",
+                "maxLength": 253,
+                "description": "The name of the pipeline's WorkflowTemplate or ClusterWorkflowTemplate."
+              },
+              "kind": {
+                "type": "string",
+                "enum": [
+                  "WorkflowTemplate",
+                  "ClusterWorkflowTemplate"
+                ],
+                "description": "Whether the pipeline is a namespaced or a cluster-wide Argo template."
+              }
+            }
+          },
+          "parameters": {
+            "type": "object",
+            "maxProperties": 64,
+            "additionalProperties": {
+              "type": "string",
+              "maxLength": 32768
+            },
+            "description": "Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted."
+          },
+          "autoApproveThreshold": {
+            "type": "string",
+            "description": "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. Takes precedence over `approval.threshold`, but a floor can raise it. With the default policy, destructive actions need at least 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that."
+          },
+          "opaPolicy": {
+            "type": "string",
+            "enum": [
+              "strict",
+              "permissive"
+            ],
+            "description": "How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%. A floor can enforce `strict`."
+          },
+          "approval": {
+            "description": "The approval settings for this launch. Its lists are shorter than those of a gate, to which the approval floors add entries.",
+            "allOf": [
+              {
+                "$ref": "#/components/schemas/ApprovalRules"
+              },
+              {
+                "type": "object",
+                "properties": {
+                  "approvers": {
+                    "type": "array",
+                    "maxItems": 16,
+                    "items": {
+                      "type": "string"
+                    },
+                    "description": "The entity refs of up to 16 users and groups who may decide."
+                  },
+                  "mustInclude": {
+                    "type": "array",
+                    "maxItems": 4,
+                    "items": {
+                      "type": "string"
+                    },
+                    "description": "The entity refs of up to 4 groups from each of which at least one member must approve."
+                  }
+                }
+              }
+            ]
+          },
+          "timeouts": {
+            "type": "object",
+            "additionalProperties": false,
+            "description": "Time limits for the run and for its gates. Ignored in namespaces listed in `agentWorkloads.connectedNamespaces`.",
+            "properties": {
+              "execution": {
+                "type": "integer",
+                "minimum": 30,
+                "maximum": 86400,
+                "description": "How many seconds the run may take, not counting time at gates. Default: the pipeline's `runSeconds`, or else 1800."
+              },
+              "suspendGate": {
+                "type": "integer",
+                "minimum": 30,
+                "maximum": 604800,
+                "description": "How many seconds each gate waits for a decision. Default: the pipeline's annotation `agent-workloads.io/gate-seconds`, or else `agentWorkloads.defaults.gateSeconds`, or else `fallbackGateSeconds`."
+              }
+            }
+          },
+          "fallbackGateSeconds": {
+            "type": "integer",
+            "minimum": 30,
+            "maximum": 604800,
+            "description": "How many seconds each gate waits if neither `timeouts`, the pipeline nor app-config names a time. It is limited to `agentWorkloads.reconciler.longestHoldSeconds`. Default: 1800, with a warning, or 259200 (3 days) in a batch."
+          }
+        }
+      },
+      "WorkloadLaunch": {
+        "type": "object",
+        "additionalProperties": false,
+        "description": "The workload to launch now. It needs an `objective`, except in a connected namespace, where that defaults to the pipeline's title.",
+        "required": [
+          "cluster",
+          "namespace",
           "pipeline"
         ],
         "properties": {

@@ -758,7 +758,7 @@ paths:
         required: true
         content:
           application/json:
-            schema: { $ref: '#/components/schemas/LaunchRequest' }
+            schema: { $ref: '#/components/schemas/WorkloadLaunch' }
             example:
               cluster: production
               namespace: research
@@ -3562,7 +3562,7 @@ components:
       additionalProperties: false
       description: The pipeline to run as a workload, with its inputs and approval settings.
       required: [cluster, namespace, objective, pipeline]
-      properties:
+      properties: &launchProperties
         cluster: { type: string, maxLength: 63, description: 'The cluster to launch in, by its name in app-config.' }
         namespace: { type: string, maxLength: 63, description: 'The namespace to launch in. It must be an environment (a namespace prepared for agent runs), or be listed in `agentWorkloads.connectedNamespaces`.' }
         name: { type: string, maxLength: 52, description: "The name of the workload to create. Default: the pipeline's name with a generated suffix, which is the same for the same idempotency key." }
@@ -3599,6 +3599,12 @@ components:
             execution: { type: integer, minimum: 30, maximum: 86400, description: "How many seconds the run may take, not counting time at gates. Default: the pipeline's `runSeconds`, or else 1800." }
             suspendGate: { type: integer, minimum: 30, maximum: 604800, description: "How many seconds each gate waits for a decision. Default: the pipeline's annotation `agent-workloads.io/gate-seconds`, or else `agentWorkloads.defaults.gateSeconds`, or else `fallbackGateSeconds`." }
         fallbackGateSeconds: { type: integer, minimum: 30, maximum: 604800, description: "How many seconds each gate waits if neither `timeouts`, the pipeline nor app-config names a time. It is limited to `agentWorkloads.reconciler.longestHoldSeconds`. Default: 1800, with a warning, or 259200 (3 days) in a batch." }
+    WorkloadLaunch:
+      type: object
+      additionalProperties: false
+      description: "The workload to launch now. It needs an `objective`, except in a connected namespace, where that defaults to the pipeline's title."
+      required: [cluster, namespace, pipeline]
+      properties: *launchProperties
     BatchRequest:
       type: object
       additionalProperties: false

@@ -308,6 +308,8 @@ export type Selection = Schemas['Selection'];
 export type AgentQuestion = Schemas['Question'];
 /** A request to launch a workload. @public */
 export type LaunchRequest = Schemas['LaunchRequest'];
+/** A launch that needs no objective in a connected namespace. @public */
+export type WorkloadLaunch = Schemas['WorkloadLaunch'];
 /**
  * The result of a dry-run launch: the workload that would be created, and any problems that would prevent it.
  * @public

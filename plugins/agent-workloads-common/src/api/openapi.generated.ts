@@ -4570,6 +4570,64 @@ export interface components {
             /** @description How many seconds each gate waits if neither `timeouts`, the pipeline nor app-config names a time. It is limited to `agentWorkloads.reconciler.longestHoldSeconds`. Default: 1800, with a warning, or 259200 (3 days) in a batch. */
             fallbackGateSeconds?: number;
         };
+        /** @description The workload to launch now. It needs an `objective`, except in a connected namespace, where that defaults to the pipeline's title. */
+        WorkloadLaunch: {
+            /** @description The cluster to launch in, by its name in app-config. */
+            cluster: string;
+            /** @description The namespace to launch in. It must be an environment (a namespace prepared for agent runs), or be listed in `agentWorkloads.connectedNamespaces`. */
+            namespace: string;
+            /** @description The name of the workload to create. Default: the pipeline's name with a generated suffix, which is the same for the same idempotency key. */
+            name?: string;
+            /** @description The task for the agent, in natural language. It also serves as the workload's title. */
+            objective?: string;
+            /** @description The entity ref of the user or group that owns the workload, such as `group:default/payments`. It must be the caller, which is the default, or one of their groups. Ignored in namespaces listed in `agentWorkloads.connectedNamespaces`. */
+            owner?: string;
+            /** @description An identifier that all attempts of the workload share. It is part of the S3 keys of their artifacts, and the pipeline receives it as the parameter `job_id`. Default: the workload's name. */
+            jobId?: string;
+            /** @description The URLs of the websites for the agent to work on. They are refused if the pipeline has no parameter `target_urls`. */
+            targetUrls?: string[];
+            /** @description The S3 bucket for the run's artifacts. It must be the environment's bucket, which is the default. */
+            targetBucket?: string;
+            /** @description The prefix of the S3 keys under which the run's artifacts are stored. It is refused if the pipeline has no parameter `prefix`. Default: `runs`. */
+            targetPrefix?: string;
+            /** @description The pipeline that the workload runs. */
+            pipeline: {
+                /** @description The name of the pipeline's WorkflowTemplate or ClusterWorkflowTemplate. */
+                name: string;
+                /**
+                 * @description Whether the pipeline is a namespaced or a cluster-wide Argo template.
+                 * @enum {string}
+                 */
+                kind?: "WorkflowTemplate" | "ClusterWorkflowTemplate";
+            };
+            /** @description Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted. */
+            parameters?: {
+                [key: string]: string;
+            };
+            /** @description The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. Takes precedence over `approval.threshold`, but a floor can raise it. With the default policy, destructive actions need at least 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. */
+            autoApproveThreshold?: string;
+            /**
+             * @description How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%. A floor can enforce `strict`.
+             * @enum {string}
+             */
+            opaPolicy?: "strict" | "permissive";
+            /** @description The approval settings for this launch. Its lists are shorter than those of a gate, to which the approval floors add entries. */
+            approval?: components["schemas"]["ApprovalRules"] & {
+                /** @description The entity refs of up to 16 users and groups who may decide. */
+                approvers?: string[];
+                /** @description The entity refs of up to 4 groups from each of which at least one member must approve. */
+                mustInclude?: string[];
+            };
+            /** @description Time limits for the run and for its gates. Ignored in namespaces listed in `agentWorkloads.connectedNamespaces`. */
+            timeouts?: {
+                /** @description How many seconds the run may take, not counting time at gates. Default: the pipeline's `runSeconds`, or else 1800. */
+                execution?: number;
+                /** @description How many seconds each gate waits for a decision. Default: the pipeline's annotation `agent-workloads.io/gate-seconds`, or else `agentWorkloads.defaults.gateSeconds`, or else `fallbackGateSeconds`. */
+                suspendGate?: number;
+            };
+            /** @description How many seconds each gate waits if neither `timeouts`, the pipeline nor app-config names a time. It is limited to `agentWorkloads.reconciler.longestHoldSeconds`. Default: 1800, with a warning, or 259200 (3 days) in a batch. */
+            fallbackGateSeconds?: number;
+        };
         /** @description A request to run one pipeline for each of several catalog entities. */
         BatchRequest: {
             /** @description The workload to launch for each catalog entity in `targets`. Omit `name`, `jobId` and the parameter that takes the entity's ref (the pipeline's `targetParameter`), because the backend sets them. */
@@ -6632,7 +6690,7 @@ export interface operations {
                  *       }
                  *     }
                  */
-                "application/json": components["schemas"]["LaunchRequest"];
+                "application/json": components["schemas"]["WorkloadLaunch"];
             };
         };
         responses: {

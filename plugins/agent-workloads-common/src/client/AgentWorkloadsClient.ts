@@ -33,7 +33,7 @@ import type {
   EnvironmentView,
   Gap,
   LaunchPreview,
-  LaunchRequest,
+  WorkloadLaunch,
   LintProblem,
   ListPipelinesQuery,
   ListSchedulesQuery,
@@ -644,7 +644,7 @@ export class AgentWorkloadsClient {
 
   /** Performs a dry run of `launch`, and returns any problems that would prevent it. */
   async previewLaunch(
-    body: LaunchRequest,
+    body: WorkloadLaunch,
     options: OnceOptions,
   ): Promise<LaunchPreview> {
     const input = { query: { dryRun: true }, body };
@@ -654,7 +654,7 @@ export class AgentWorkloadsClient {
 
   /** Launches a workload, and returns without waiting for its run. */
   async launch(
-    body: LaunchRequest,
+    body: WorkloadLaunch,
     options: OnceOptions,
   ): Promise<WorkloadDetail> {
     const answer = await this.#json('post', '/workloads', { body }, options);

@@ -124,6 +124,19 @@ it('lists only the listed templates and parameters, whatever their labels say', 
   ]);
 });
 
+it('needs an objective only in an environment, and otherwise takes the title', async () => {
+  const launch = { ...LAUNCH, name: 'untitled', objective: undefined };
+  const preview = await call('post', '/workloads?dryRun=true', launch);
+  expect(preview.body.problems).toEqual([]);
+  expect(preview.body.manifest).toContain('objective: Clean up');
+
+  api.store.connections.delete('demo');
+  const refused = await call('post', '/workloads', launch);
+  api.store.connections.set('demo', connection);
+  expect(refused.status).toBe(400);
+  expect(refused.body.error.message).toContain('needs an objective');
+});
+
 it('only warns about what an environment would refuse', async () => {
   const preview = await call('post', '/workloads?dryRun=true', {
     ...LAUNCH,

@@ -1,5 +1,5 @@
 import type { Router } from 'express';
-import type { LaunchRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { WorkloadLaunch } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { listEntityWorkloads } from '../entities/listEntityWorkloads';
 import { launchWorkload, previewLaunch } from '../workloads/launchWorkload';
 import {
@@ -59,7 +59,7 @@ export function addWorkloadRoutes(
     previewLaunch(as(caller), req.body, req.get('Idempotency-Key')),
   );
   const launch = mutateAsUserOrService(req => {
-    const request: LaunchRequest = req.body;
+    const request: WorkloadLaunch = req.body;
     const { cluster, namespace, name = '', pipeline } = request;
     const key = req.get('Idempotency-Key');
     return {

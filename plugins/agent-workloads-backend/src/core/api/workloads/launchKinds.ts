@@ -1,11 +1,13 @@
-import { NotAllowedError } from '@backstage/errors';
+import { InputError, NotAllowedError } from '@backstage/errors';
 import {
   isSecretValue,
   type AgentWorkloadSpec,
-  type LaunchRequest,
+  type WorkloadLaunch,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { readArgoTitle } from '../../domain/argo/argoTitle';
 import type { WorkflowTemplate } from '../../domain/argo/types';
 import type { Connection } from '../../domain/pipeline/connected/Connection';
+import { isConnectedPipeline } from '../../domain/pipeline/connected/listedTemplates';
 import { listFallbackTimeWarnings } from '../../domain/workload/launch/gateTimeWarnings';
 import {
   applyLaunchDefaults,
@@ -19,6 +21,8 @@ import type { RunStartValidation } from './validateRunStart';
 /** The parts of a launch that depend on the kind of its namespace. */
 export interface LaunchKind {
   owner: string | undefined;
+  /** For a request without an objective. Throws if it needs one. */
+  getDefaultObjective(template: WorkflowTemplate | undefined): string;
   applyDefaults(
     spec: AgentWorkloadSpec,
     template: WorkflowTemplate | undefined,
@@ -28,13 +32,18 @@ export interface LaunchKind {
 }
 
 export function launchInEnvironment(
-  request: LaunchRequest,
+  request: WorkloadLaunch,
   person: Person | undefined,
   settings: TermsSettings & GateTimeSettings,
 ): LaunchKind {
   const { fallbackGateSeconds } = request;
   return {
     owner: person && resolveOwner(request.owner, person),
+    getDefaultObjective: () => {
+      throw new InputError(
+        `The launch needs an objective, because "${request.namespace}" isn't a connected namespace. Describe what the run should do`,
+      );
+    },
     applyDefaults: (spec, template) =>
       applyLaunchDefaults(spec, { template, settings, fallbackGateSeconds }),
     listWarnings: (spec, { warnings, hasGate, terms }) => [
@@ -46,12 +55,17 @@ export function launchInEnvironment(
 }
 
 export function launchInConnection(
-  request: LaunchRequest,
+  request: WorkloadLaunch,
   connection: Connection,
 ): LaunchKind {
   const owner = connection.owner.toLowerCase();
   return {
     owner,
+    // A dry run mustn't reveal the title of a template that isn't listed.
+    getDefaultObjective: template =>
+      (template && isConnectedPipeline(connection, template)
+        ? readArgoTitle(template.metadata)
+        : undefined) ?? request.pipeline.name,
     applyDefaults: spec => spec,
     listWarnings: (_spec, { warnings }) => [
       ...describeIgnoredFields(request, owner),
@@ -71,7 +85,7 @@ const IGNORED_APPROVAL_FIELDS = [
 
 /** Clients that launch in environments too send these fields, so a connected namespace doesn't refuse them. */
 function describeIgnoredFields(
-  request: LaunchRequest,
+  request: WorkloadLaunch,
   owner: string | undefined,
 ): string[] {
   const ignored = [
@@ -92,7 +106,9 @@ function describeIgnoredFields(
 }
 
 /** The form shows such a value as dots, but only a connected namespace masks it afterwards. */
-function describeReadableSecrets({ parameters = {} }: LaunchRequest): string[] {
+function describeReadableSecrets({
+  parameters = {},
+}: WorkloadLaunch): string[] {
   return Object.entries(parameters)
     .filter(([name, value]) => isSecretValue(name, String(value)))
     .map(

@@ -8,7 +8,7 @@ import {
   writeYaml,
   type AgentWorkload,
   type LaunchPreview,
-  type LaunchRequest,
+  type WorkloadLaunch,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { verifyLaunchRequester } from '../../domain/workload/seals/launch';
 import { computeDigest } from '../../domain/digest';
@@ -62,7 +62,7 @@ export interface LaunchedWorkload {
  */
 export async function launchWorkload(
   context: CallContext,
-  request: LaunchRequest,
+  request: WorkloadLaunch,
   key?: string,
   labels?: Record<string, string>,
 ): Promise<LaunchedWorkload> {
@@ -78,7 +78,7 @@ export async function launchWorkload(
 /** Runs the same checks and a dry run on the API server. Creates nothing. */
 export async function previewLaunch(
   context: CallContext,
-  request: LaunchRequest,
+  request: WorkloadLaunch,
   key?: string,
 ): Promise<LaunchPreview> {
   const launch = await prepare(context, request, key);
@@ -112,7 +112,7 @@ export async function previewLaunch(
 
 async function prepare(
   context: CallContext,
-  request: LaunchRequest,
+  request: WorkloadLaunch,
   key: string = randomUUID(),
 ): Promise<Launch> {
   const { callers, clusters, credentials } = context;

@@ -9,7 +9,7 @@ import {
   agentWorkloadCreatePermission,
   validateObjectName,
   type AgentWorkloadSpec,
-  type LaunchRequest,
+  type WorkloadLaunch,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { TermsSettings } from '../../domain/workload/gates/terms';
 import type { Problem } from '../../domain/pipeline/problem';
@@ -20,7 +20,7 @@ import {
   getClusterOrThrow,
   type Clusters,
 } from '../../kube/Clusters';
-import { findEnvironment, findWorkloadTemplate } from '../../kube/templates';
+import { createTemplateLookup, findEnvironment } from '../../kube/templates';
 import type { ClusterStore, NewWorkload } from '../../kube/ClusterStore';
 import type { TargetResolver } from '../../reconciler/resolveTarget';
 import type { NamespacePermissions } from '../permissions';
@@ -57,7 +57,7 @@ export interface PreparedLaunch extends RunStartValidation {
 /** Validates a launch request. `name` is the workload's name. */
 export async function prepareLaunch(
   options: LaunchOptions,
-  request: LaunchRequest & { name: string },
+  request: WorkloadLaunch & { name: string },
   person: Person | undefined,
   credentials: BackstageCredentials,
 ): Promise<PreparedLaunch> {
@@ -73,17 +73,21 @@ export async function prepareLaunch(
   const kind = connection
     ? launchInConnection(request, connection)
     : launchInEnvironment(request, person, options.settings);
-  const { namespace, name } = request;
+  const { namespace, name, pipeline } = request;
   assertCacheSynced(store, namespace);
   assertWatched(store, namespace);
   assertNotBeingRemoved(store, namespace);
   // Without this check, the workload would stay pending.
   if (store.writeProblem) throw new ServiceUnavailableError(store.writeProblem);
+  const template = createTemplateLookup(store, namespace)(
+    pipeline.name,
+    pipeline.kind === 'ClusterWorkflowTemplate',
+  );
+  const objective = request.objective ?? kind.getDefaultObjective(template);
   const requested: NewWorkload = {
     metadata: { namespace, name },
-    spec: buildLaunchSpec(request, kind.owner),
+    spec: buildLaunchSpec({ ...request, objective }, kind.owner),
   };
-  const template = findWorkloadTemplate(store, requested);
   const spec = kind.applyDefaults(requested.spec, template);
   const parts = { store, by, workload: { ...requested, spec }, template };
   const check = await validateRunStart({ ...parts, credentials }, options);
