@@ -18,6 +18,7 @@ agentWorkloads:
         - { name: plan-and-apply, parameters: [stack] }
         - { name: release, parameters: [version] }
         - { name: sales-report, parameters: [env, month, fail-first-try] }
+        - { name: smoke-test, parameters: '*' }
       approvalRules:
         - name: production
           match:

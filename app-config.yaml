@@ -123,6 +123,10 @@ catalog:
       target: ../../examples/approvals/templates/*.yaml
       rules:
         - allow: [Template]
+    - type: file
+      target: ../../examples/connected/templates/*.yaml
+      rules:
+        - allow: [Template]
 
 techdocs:
   # packages/backend/src/docs builds the documentation pages.

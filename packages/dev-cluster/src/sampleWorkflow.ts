@@ -11,6 +11,7 @@ const SAMPLES = [
   'examples/connected/plan-and-apply.yaml',
   'examples/connected/release.yaml',
   'examples/connected/sales-report.yaml',
+  'examples/connected/smoke-test.yaml',
   'examples/connected/hourly-sales-report.yaml',
 ];
 

@@ -15,6 +15,12 @@ export const examples = createExamples(
       targetUrls: ['https://shop-a.example/', 'https://shop-b.example/'],
       owner: 'group:default/market-research',
     },
+    'Launch a job in a connected namespace, with a list and a number': {
+      cluster: 'embedded',
+      namespace: 'team-platform',
+      pipeline: 'smoke-test',
+      parameters: { service: 'orders-api', regions: ['eu', 'us'], requests: 5 },
+    },
     'Set a pipeline parameter, and require two approvals from the risk group': {
       cluster: 'embedded',
       namespace: 'agent-workloads-demo',

@@ -101,6 +101,19 @@ describe('agent-workload:launch', () => {
     });
   });
 
+  it('passes text as it is, other values as JSON, and null not at all', async () => {
+    const requests = backend();
+    const parameters = { a: '', b: '"x"', c: 0, d: [{ e: 1 }], f: {}, g: null };
+    await action.handler(contextOf({ input: { ...INPUT, parameters } }));
+    expect(requests[0]?.body.parameters).toEqual({
+      a: '',
+      b: '"x"',
+      c: '0',
+      d: '[{"e":1}]',
+      f: '{}',
+    });
+  });
+
   it('launches on behalf of whoever started the task', async () => {
     const requests = backend();
     const context = contextOf({ input: { ...INPUT, name: 'my-run' } });
@@ -221,7 +234,7 @@ describe('examples', () => {
     const context = contextOf({ input: step.input });
     await action.handler(context);
     expect(requests[0]?.body).toMatchObject({
-      objective: step.input.objective,
+      ...(step.input.objective && { objective: step.input.objective }),
       pipeline: { name: step.input.pipeline },
     });
     expect(context.output).toHaveBeenCalledTimes(4);

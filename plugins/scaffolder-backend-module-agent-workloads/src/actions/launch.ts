@@ -6,7 +6,7 @@ import {
 } from '@backstage/plugin-scaffolder-node';
 import type {
   LaunchPreview,
-  LaunchRequest,
+  WorkloadLaunch,
   WorkloadRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
@@ -15,13 +15,15 @@ import {
   type BackendOptions,
 } from '../support';
 import { examples } from './launch.examples';
+import { toArgoParameters } from './toArgoParameters';
 
 const THREE_DAYS_SECONDS = 259_200;
 
 /** Input of the action, as in its schema. */
-type Input = Omit<LaunchRequest, 'pipeline'> & {
+type Input = Omit<WorkloadLaunch, 'pipeline' | 'parameters'> & {
+  parameters?: Record<string, unknown>;
   pipeline: string;
-  pipelineKind?: LaunchRequest['pipeline']['kind'];
+  pipelineKind?: WorkloadLaunch['pipeline']['kind'];
 };
 
 /** Launches a workload on behalf of the user who runs the template. That user is the requester. */
@@ -41,7 +43,9 @@ export const createLaunchAction = (backend: BackendOptions) =>
               'The name of the cluster to run in, as listed in `agentWorkloads.clusters` in app-config.',
             ),
         namespace: z =>
-          z.string().describe('The namespace of the environment to run in.'),
+          z
+            .string()
+            .describe('The environment or connected namespace to run in.'),
         name: z =>
           z
             .string()
@@ -67,7 +71,10 @@ export const createLaunchAction = (backend: BackendOptions) =>
           z
             .string()
             .min(1)
-            .describe('The task for the agent, in plain language.'),
+            .describe(
+              "The task for the agent, in plain language. Required in an environment. In a connected namespace, it is only the run's title, and defaults to the pipeline's.",
+            )
+            .optional(),
         targetUrls: z =>
           z
             .array(z.string())
@@ -106,9 +113,9 @@ export const createLaunchAction = (backend: BackendOptions) =>
             .optional(),
         parameters: z =>
           z
-            .record(z.string())
+            .record(z.any())
             .describe(
-              "Values for the pipeline's parameters, by name, such as `max_pages: '20'`. The step fails if a name isn't one that the pipeline lets users set.",
+              "Values for the pipeline's parameters, by name, such as `max_pages: 20`. Numbers, booleans, lists and objects are passed as JSON. A missing value or `null` leaves the pipeline's default. The step fails if a name isn't one that the pipeline lets users set.",
             )
             .optional(),
         autoApproveThreshold: z =>
@@ -228,8 +235,9 @@ export const createLaunchAction = (backend: BackendOptions) =>
         'If the workload was already launched, it keeps running.',
         async () => {
           const { pipeline, pipelineKind, ...rest }: Input = ctx.input;
-          const draft: LaunchRequest = {
+          const draft: WorkloadLaunch = {
             ...rest,
+            parameters: rest.parameters && toArgoParameters(rest.parameters),
             pipeline: {
               name: pipeline,
               ...(pipelineKind && { kind: pipelineKind }),
