@@ -9,8 +9,8 @@ import { getStepTitle } from '../shared/format/stepTitle';
 import { useShowMore } from '../shared/hooks/useShowMore';
 import { useText } from '../shared/hooks/useText';
 import { useAttempt } from '../shared/hooks/useWorkload';
-import { listShownFailures } from './failures/failedSteps';
-import { listContainers } from './logs/logSteps';
+import { listEndingSteps } from './failures/failedSteps';
+import { hasLog, listContainers } from './logs/logSteps';
 
 const SHOWN_LOGS = 3;
 const MORE_LOGS = 20;
@@ -23,9 +23,13 @@ export const FailedLogsNotice = (props: {
   const { workload, attempt } = props;
   const t = useText();
   const view = useAttempt(workload, attempt).data;
-  const steps = (view ? listShownFailures(view) : []).filter(
-    ({ type }) => type === 'Pod',
+  // A retry also repeats the steps that the run tolerated, or that a stop interrupted.
+  const failed = view?.nodes.filter(
+    ({ phase }) => phase === 'Failed' || phase === 'Error',
   );
+  const steps = [
+    ...new Set(view && [...listEndingSteps(view), ...(failed ?? [])]),
+  ].filter(hasLog);
   const { shown, moreButton } = useShowMore(steps, MORE_LOGS, SHOWN_LOGS);
   if (view && steps.length === 0) return null;
   return (

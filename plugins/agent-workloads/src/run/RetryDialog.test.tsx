@@ -4,6 +4,7 @@ import type {
   RetryPreview,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { anAttempt } from '../../dev/examples';
 import { anOutsideRun, OUTSIDE_RUN } from '../../dev/outsideRun';
 import { RecordedPortal } from '../../dev/RecordedPortal';
 import { expectNoA11yProblems, renderPages } from '../__testUtils__';
@@ -63,6 +64,27 @@ it('says what will run and who must approve, and retries the attempt that it sho
   expect(retryRun).toHaveBeenCalledWith(
     expect.objectContaining({ name: 'terraform-x7k2p' }),
     { attempt: 1 },
+  );
+});
+
+it('warns that logs are cut, and offers those of all failed steps', async () => {
+  const nodes = ['lint', 'test'].map(id => ({
+    id,
+    name: `run.${id}`,
+    displayName: id,
+    type: 'Pod',
+    phase: 'Failed' as const,
+    children: [],
+  }));
+  jest.spyOn(RecordedPortal.prototype, 'getAttempt').mockResolvedValue(
+    anAttempt(Date.now(), {
+      nodes,
+      failures: [{ effect: 'EndedRun', nodeIds: ['test'] }],
+    }),
+  );
+  const dialog = within(await openDialog({}));
+  expect(await dialog.findByRole('alert')).toHaveTextContent(
+    /last 200 lines .*Download the log of testDownload the log of lint$/,
   );
 });
 

@@ -18,7 +18,7 @@ import { listContainers } from '../logs/logSteps';
 import { LogTail } from '../logs/LogTail';
 import { RetryDialog } from '../RetryDialog';
 import { useSelection } from '../useAttemptParams';
-import { hasFailureCard, listShownFailures } from './failedSteps';
+import { findFailure, hasFailureCard, listShownFailures } from './failedSteps';
 import {
   formatFailureTitle,
   formatRunMessage,
@@ -57,6 +57,8 @@ export const FailureSection = (props: {
     hasFailed && !(step && isOnlyAboutSteps(record))
       ? formatRunMessage(record)
       : undefined;
+  // The title only counts the items of a loop.
+  const isItem = view && step && findFailure(view, step)?.loop !== undefined;
   const hasLog = step?.type === 'Pod';
   return (
     <Section
@@ -94,16 +96,19 @@ export const FailureSection = (props: {
             <QuotingText text={runMessage} />
           </Notice>
         )}
-        {step && steps.length > 1 && (
-          <CompactSelect
-            label={t('workload.failure.select', { count: steps.length })}
-            value={step.id}
-            options={steps.map(each => ({
-              value: each.id,
-              label: getStepTitle(each),
-            }))}
-            onChange={select}
-          />
+        {step && (steps.length > 1 || isItem) && (
+          <div>
+            <CompactSelect
+              isWide
+              label={t('workload.failure.select', { count: steps.length })}
+              value={step.id}
+              options={steps.map(each => ({
+                value: each.id,
+                label: getStepTitle(each),
+              }))}
+              onChange={select}
+            />
+          </div>
         )}
         {step?.message && !runMessage?.includes(step.message) && (
           <Notice severity={hasFailed ? 'error' : 'warning'}>

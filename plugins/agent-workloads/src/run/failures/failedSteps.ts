@@ -20,6 +20,13 @@ export function listShownFailures(view: AttemptView): NodeView[] {
     : [];
 }
 
+export function findFailure(
+  { failures = [] }: Failures,
+  step: NodeView,
+): NonNullable<Failures['failures']>[number] | undefined {
+  return failures.find(({ nodeIds }) => nodeIds.includes(step.id));
+}
+
 /** True if Overview tells of the attempt's failure in a card, which replaces the page's banner and its Retry. */
 export function hasFailureCard(record: WorkloadDetail): boolean {
   return record.phase === 'Failed' && getShownState(record) === 'Failed';

@@ -5,14 +5,15 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getStepTitle } from '../../shared/format/stepTitle';
 import type { Text } from '../../shared/hooks/useText';
+import { findFailure } from './failedSteps';
 
 /** Names a failed step, or counts the failed items of its loop. */
 export function formatFailureTitle(
   t: Text,
-  { failures = [] }: AttemptView,
+  view: AttemptView,
   step: NodeView,
 ): string {
-  const failure = failures.find(({ nodeIds }) => nodeIds.includes(step.id));
+  const failure = findFailure(view, step);
   return failure?.loop
     ? t('workload.failure.loopTitle', {
         name: failure.loop.name,

@@ -1,5 +1,6 @@
 import fc from 'fast-check';
-import { readSpans, shortenLine } from './logRecord';
+import { shortenLine } from './logRecord';
+import { readSpans } from './readSpans';
 import {
   addText,
   flushLastLine,

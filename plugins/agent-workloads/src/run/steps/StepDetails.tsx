@@ -73,17 +73,14 @@ function Members({ chosen, gates, onChoose }: Props) {
         </IconButton>
       }
     >
-      <div
-        style={{ maxHeight: step ? 200 : 360, overflow: 'auto', marginTop: 12 }}
-      >
-        <StepList
-          steps={sortByUrgency(box.steps, gates)}
-          gates={gates}
-          label={box.name}
-          chosen={step?.id}
-          onChoose={onChoose}
-        />
-      </div>
+      <StepList
+        steps={sortByUrgency(box.steps, gates)}
+        gates={gates}
+        label={box.name}
+        chosen={step?.id}
+        maxHeight={step ? 200 : 360}
+        onChoose={onChoose}
+      />
     </Section>
   );
 }

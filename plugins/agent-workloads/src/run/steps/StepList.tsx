@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
@@ -20,6 +20,7 @@ const PAGE_SIZE = 100;
 const SEARCH_THRESHOLD = 10;
 
 const useStyles = makeStyles(theme => ({
+  frame: { overflow: 'auto', marginTop: theme.spacing(1.5) },
   head: { padding: theme.spacing(1, 2), '& > *': { width: '100%' } },
   list: { listStyle: 'none', margin: 0, padding: 0 },
   step: {
@@ -47,18 +48,26 @@ const useStyles = makeStyles(theme => ({
       outlineOffset: -3,
     },
   },
+  // A long name takes the row's first line, and the state moves below it.
   name: {
-    display: 'block',
-    flex: '1 1 110px',
+    display: '-webkit-box',
+    WebkitBoxOrient: 'vertical',
+    WebkitLineClamp: 2,
+    overflow: 'hidden',
+    flex: '1 1 auto',
     minWidth: 0,
     fontWeight: 600,
     overflowWrap: 'anywhere',
-    [theme.breakpoints.down('xs')]: { flexBasis: '100%' },
+  },
+  state: {
+    display: 'flex',
+    alignItems: 'center',
+    gap: theme.spacing(1),
+    marginLeft: 'auto',
   },
   blocked: { flexBasis: '100%', overflowWrap: 'anywhere' },
   time: {
-    minWidth: 64,
-    marginLeft: 'auto',
+    minWidth: 56,
     textAlign: 'right',
     color: theme.palette.text.secondary,
     fontVariantNumeric: 'tabular-nums',
@@ -73,6 +82,7 @@ type Props = {
   label: string;
   /** Id of the chosen step. */
   chosen?: string;
+  maxHeight: string | number;
   onChoose(id: string): void;
 };
 
@@ -91,8 +101,17 @@ export const StepList = (props: Props) => {
       ),
     );
   }, [steps, text]);
+  const frame = useRef<HTMLDivElement>(null);
+  useEffect(() => revealChosenRow(frame.current), [chosen]);
+  const shown = matches.filter(
+    ({ id }, index) => index < limit || id === chosen,
+  );
   return (
-    <>
+    <div
+      ref={frame}
+      className={classes.frame}
+      style={{ maxHeight: props.maxHeight }}
+    >
       {steps.length > SEARCH_THRESHOLD && (
         <div className={classes.head}>
           <SearchField
@@ -103,7 +122,7 @@ export const StepList = (props: Props) => {
         </div>
       )}
       <ul className={classes.list} aria-label={props.label}>
-        {matches.slice(0, limit).map(step => {
+        {shown.map(step => {
           const retry = formatRetry(t, step);
           return (
             <li key={step.name}>
@@ -114,9 +133,11 @@ export const StepList = (props: Props) => {
                 onClick={() => props.onChoose(step.id)}
               >
                 <span className={classes.name}>{getStepTitle(step)}</span>{' '}
-                <StepStateLabel step={step} gate={gates.get(step.id)} />{' '}
-                <span className={classes.time}>
-                  <Elapsed from={step.startedAt} to={step.finishedAt} />
+                <span className={classes.state}>
+                  <StepStateLabel step={step} gate={gates.get(step.id)} />{' '}
+                  <span className={classes.time}>
+                    <Elapsed from={step.startedAt} to={step.finishedAt} />
+                  </span>
                 </span>
                 {step.blocked && (
                   <span className={classes.blocked}>
@@ -134,14 +155,26 @@ export const StepList = (props: Props) => {
           {t('workload.graph.notFound')}
         </Typography>
       )}
-      {matches.length > limit && (
+      {matches.length > shown.length && (
         <Button
           className={classes.more}
           onClick={() => setLimit(limit + PAGE_SIZE)}
         >
-          {t('workload.graph.more', { number: String(matches.length - limit) })}
+          {t('workload.graph.more', {
+            number: String(matches.length - shown.length),
+          })}
         </Button>
       )}
-    </>
+    </div>
   );
 };
+
+/** Scrolls only the list. `scrollIntoView` would also move the page whenever a run goes on to its next step. */
+function revealChosenRow(frame: HTMLElement | null): void {
+  const row = frame?.querySelector('[aria-pressed=true]');
+  if (!frame || !row) return;
+  const outer = frame.getBoundingClientRect();
+  const { top, bottom } = row.getBoundingClientRect();
+  frame.scrollTop +=
+    Math.min(top - outer.top, 0) || Math.max(bottom - outer.bottom, 0);
+}

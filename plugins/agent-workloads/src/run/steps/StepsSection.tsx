@@ -45,7 +45,8 @@ const useStyles = makeStyles(theme => ({
   },
   list: { flex: '1 1 360px' },
   graph: { flex: '75 1 360px' },
-  details: { flex: '100 1 520px' },
+  // A long title wraps, so that the button beside it stays there.
+  details: { flex: '100 1 520px', '& h2': { flexBasis: 0 } },
 }));
 
 /** The steps of a run as a drawing or a list, and beside them the log and details of the selected or current one. */
@@ -111,15 +112,14 @@ export const StepsSection = (props: {
         />
       )}
       {viewMode === 'list' ? (
-        <div style={{ maxHeight, overflow: 'auto', marginTop: 12 }}>
-          <StepList
-            steps={nodes}
-            gates={gates}
-            label={t('workload.graph.label')}
-            chosen={chosen?.step?.id}
-            onChoose={toggle}
-          />
-        </div>
+        <StepList
+          steps={nodes}
+          gates={gates}
+          label={t('workload.graph.label')}
+          chosen={chosen?.step?.id}
+          maxHeight={maxHeight}
+          onChoose={toggle}
+        />
       ) : (
         <>
           {nodes.length > SEARCH_THRESHOLD && (

@@ -5,6 +5,8 @@ export const CompactSelect = (props: {
   label: string;
   value: string;
   options: ReadonlyArray<{ value: string; label: string }>;
+  /** Takes the width that its options need. */
+  isWide?: boolean;
   onChange(value: string): void;
 }) => (
   <TextField
@@ -15,7 +17,7 @@ export const CompactSelect = (props: {
     SelectProps={{ native: true }}
     inputProps={{ 'aria-label': props.label }}
     onChange={event => props.onChange(event.target.value)}
-    style={{ maxWidth: 260 }}
+    style={{ maxWidth: props.isWide ? '100%' : 260 }}
   >
     {props.options.map(({ value, label }) => (
       <option key={value} value={value}>
