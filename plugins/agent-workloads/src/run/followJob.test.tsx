@@ -63,6 +63,7 @@ it('follows the current step, and stays with a selected one', async () => {
   mockSteps({ build: 'Succeeded', test: 'Running' });
   signal();
   await expectLog('log of test in main');
+  expect(screen.queryByText('Follow the run')).toBeNull();
   await click(/^build Completed/);
   await expectLog('log of build in main');
   await click(/^Follow the run/);
