@@ -14829,7 +14829,7 @@ export const spec = {
                   "properties": {
                     "name": {
                       "type": "string",
-                      "description": "The parameter's name."
+                      "description": "The name of the omitted parameter."
                     },
                     "reason": {
                       "type": "string",

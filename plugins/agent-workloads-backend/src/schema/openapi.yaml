@@ -4090,7 +4090,7 @@ components:
                 type: object
                 required: [name, reason]
                 properties:
-                  name: { type: string, description: The parameter's name. }
+                  name: { type: string, description: The name of the omitted parameter. }
                   reason: { type: string, enum: [Hidden, NotRecorded, NotListed, NotDeclared, Expression, FromSource, TooLong, ControlCharacter, Masked, NotAChoice], description: "Why the value is omitted. `Hidden` means that `parametersProblem` applies, `NotListed` that the connection doesn't let launchers set it, `Expression` that it contains `{{`, and `FromSource` that Argo read it from a ConfigMap." }
             omittedSettings: { type: array, items: { type: string }, description: "The fields of the Workflow's spec that differ from the template and that a launch can't set, such as `entrypoint` or `arguments.artifacts.data`. Absent if they weren't recorded." }
         copyProblem: { type: string, description: Why a run that was started outside Backstage has no `copy`. }

@@ -5293,7 +5293,7 @@ export interface components {
                 };
                 /** @description The parameters whose values a launch can't take over. Unless you pass another value, they get the template's default. */
                 omitted: {
-                    /** @description The parameter's name. */
+                    /** @description The name of the omitted parameter. */
                     name: string;
                     /**
                      * @description Why the value is omitted. `Hidden` means that `parametersProblem` applies, `NotListed` that the connection doesn't let launchers set it, `Expression` that it contains `{{`, and `FromSource` that Argo read it from a ConfigMap.

@@ -26,7 +26,7 @@ const QUESTIONS = {
 
 afterEach(stopBackends);
 
-it("is found by Argo's title and its label, but not by its values", async () => {
+it("is found by Argo's title, its values and its label, but not by a secret", async () => {
   const run = await start({
     labels: { 'backstage.io/kubernetes-id': 'orders' },
     annotations: { 'workflows.argoproj.io/title': '**Ship** as swordfish42' },
@@ -39,10 +39,14 @@ it("is found by Argo's title and its label, but not by its values", async () => 
     const list = async (query: string) =>
       (await run.call('get', `/workloads?archived=${archived}&${query}`)).body
         .items;
-    for (const query of ['q=ship', `q=${REF.name}`, 'kubernetesId=orders'])
+    for (const query of [
+      'q=ship',
+      `q=${REF.name}`,
+      'q=production',
+      'kubernetesId=orders',
+    ])
       expect(await list(query)).toMatchObject([{ objective: 'Ship as ***' }]);
     for (const query of [
-      'q=production',
       'q=swordfish',
       'kubernetesId=billing',
       'target=component:default/orders',

@@ -31,13 +31,16 @@ it('adds the column for targets, and removes it in a rollback', async () => {
   const db = await databases.init('SQLITE_3');
   await migrate(db);
   expect(await db.schema.hasColumn('attempts', 'target')).toBe(true);
-  await db.migrate.down({
-    directory: resolvePackagePath(
-      '@agent-workloads/backstage-plugin-agent-workloads-backend',
-      'migrations',
-    ),
-    name: '20261228_attempt_targets.js',
-  });
+  const directory = resolvePackagePath(
+    '@agent-workloads/backstage-plugin-agent-workloads-backend',
+    'migrations',
+  );
+  // A later migration has an index on the column.
+  for (const name of [
+    '20270135_entity_indexes.js',
+    '20261228_attempt_targets.js',
+  ])
+    await db.migrate.down({ directory, name });
   expect(await db.schema.hasColumn('attempts', 'target')).toBe(false);
 });
 
