@@ -82,7 +82,7 @@ test('a job is approved before it starts, and retried from its failed step', asy
   await expect(rita.getByRole('cell', { name: 'Asia Pacific' })).toBeVisible();
 
   await open(rita, linkToFailure.pathname + linkToFailure.search);
-  await expect(failure.getByText(ERROR)).toBeInViewport();
+  await expect(rita.getByRole('log').getByText(ERROR)).toBeInViewport();
   await expect(rita.getByText('Attempt 2 is the latest')).toBeVisible();
   await expect(rita.getByRole('button', { name: 'Retry' })).toBeHidden();
 });

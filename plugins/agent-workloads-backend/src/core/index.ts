@@ -642,7 +642,11 @@ export {
   type Suspension,
   readSuspension,
 } from './domain/run/start/suspension';
-export { getNextAttemptSpec, evaluateRetry } from './domain/workload/runAgain';
+export {
+  getNextAttemptSpec,
+  evaluateRetry,
+  describeMissingWorkflow,
+} from './domain/workload/runAgain';
 export { getStartGateId, isStartGate } from './domain/run/start/startGateId';
 export { getOriginalAttempt } from './domain/run/attempts';
 export { matchStartRules } from './domain/rules/approval/matchStartRules';

@@ -8620,7 +8620,7 @@ export const spec = {
               },
               "usualDurationSeconds": {
                 "type": "integer",
-                "description": "The median time from creation to completion, including waits at gates, among the pipeline's last 30 other runs. It counts those that completed in their first attempt and that the caller may read. Absent with fewer than three."
+                "description": "The median time from `startedAt` to `finishedAt`, which excludes the wait at a start gate, among the pipeline's last 30 other runs. It counts those that completed in their first attempt and that the caller may read. Absent with fewer than three."
               },
               "nextAttempt": {
                 "type": "integer",
@@ -14636,6 +14636,10 @@ export const spec = {
           "message": {
             "type": "string",
             "description": "Why the try failed, in plain words."
+          },
+          "podName": {
+            "type": "string",
+            "description": "The name of this try's pod. Absent if the step has no `pod`."
           }
         }
       },

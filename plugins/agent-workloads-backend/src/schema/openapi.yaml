@@ -2348,7 +2348,7 @@ components:
             attempts: { type: array, description: "The workload's attempts, newest first. Empty if you requested an earlier attempt.", items: { $ref: '#/components/schemas/AttemptSummary' } }
             gateHistory: { type: array, description: 'All gates that have opened in this attempt, including waiting ones, newest first.', items: { $ref: '#/components/schemas/Gate' } }
             feedback: { type: string, description: The comment with which an approver sent the previous attempt back to the agent. }
-            usualDurationSeconds: { type: integer, description: "The median time from creation to completion, including waits at gates, among the pipeline's last 30 other runs. It counts those that completed in their first attempt and that the caller may read. Absent with fewer than three." }
+            usualDurationSeconds: { type: integer, description: "The median time from `startedAt` to `finishedAt`, which excludes the wait at a start gate, among the pipeline's last 30 other runs. It counts those that completed in their first attempt and that the caller may read. Absent with fewer than three." }
             nextAttempt: { type: integer, description: 'The number of the attempt that is about to start, because the run was sent back or somebody chose to run it again.' }
             usage: { $ref: '#/components/schemas/ModelUsage' }
             warnings: { type: array, items: { type: string }, description: 'Possible problems with the gates and approvers, such as an unknown approver. Returned only by a launch, and by `runSchedule`.' }
@@ -4026,6 +4026,7 @@ components:
         startedAt: { type: string, format: date-time, description: When the try started. Absent until then. }
         finishedAt: { type: string, format: date-time, description: When the try ended. Absent until then. }
         message: { type: string, description: 'Why the try failed, in plain words.' }
+        podName: { type: string, description: "The name of this try's pod. Absent if the step has no `pod`." }
     Blocked:
       type: object
       description: Why a step can't start.

@@ -2886,7 +2886,7 @@ export interface components {
             gateHistory: components["schemas"]["Gate"][];
             /** @description The comment with which an approver sent the previous attempt back to the agent. */
             feedback?: string;
-            /** @description The median time from creation to completion, including waits at gates, among the pipeline's last 30 other runs. It counts those that completed in their first attempt and that the caller may read. Absent with fewer than three. */
+            /** @description The median time from `startedAt` to `finishedAt`, which excludes the wait at a start gate, among the pipeline's last 30 other runs. It counts those that completed in their first attempt and that the caller may read. Absent with fewer than three. */
             usualDurationSeconds?: number;
             /** @description The number of the attempt that is about to start, because the run was sent back or somebody chose to run it again. */
             nextAttempt?: number;
@@ -5209,6 +5209,8 @@ export interface components {
             finishedAt?: string;
             /** @description Why the try failed, in plain words. */
             message?: string;
+            /** @description The name of this try's pod. Absent if the step has no `pod`. */
+            podName?: string;
         };
         /** @description Why a step can't start. */
         Blocked: {

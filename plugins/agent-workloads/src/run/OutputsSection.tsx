@@ -11,6 +11,7 @@ import { useShowMore } from '../shared/hooks/useShowMore';
 import { useText } from '../shared/hooks/useText';
 import { useAttempt, useResults } from '../shared/hooks/useWorkload';
 import type { AttemptProps } from './AttemptProps';
+import { LinkedText } from './LinkedText';
 import { splitWebAddresses } from './splitWebAddresses';
 
 type Outputs = NonNullable<AttemptView['outputs']>;
@@ -104,7 +105,8 @@ function OutputValue({ text }: { text: string }) {
     PAGE_SIZE,
     MAX_UNFOLDED_LINES,
   );
-  const parts = splitWebAddresses(shown.join('\n'));
+  const shownText = shown.join('\n');
+  const parts = splitWebAddresses(shownText);
   const isLong =
     text.length > MAX_UNFOLDED_LENGTH || lines.length > MAX_UNFOLDED_LINES;
   if (text === '' || (isLong && !parts.some(({ isAddress }) => isAddress)))
@@ -112,15 +114,7 @@ function OutputValue({ text }: { text: string }) {
   return (
     <>
       <bdi style={{ display: 'block' }}>
-        {parts.map((part, index) =>
-          part.isAddress ? (
-            <Link key={index} to={part.text} noTrack>
-              {part.text}
-            </Link>
-          ) : (
-            part.text
-          ),
-        )}
+        <LinkedText text={shownText} />
       </bdi>
       {moreButton}
     </>

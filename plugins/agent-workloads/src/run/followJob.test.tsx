@@ -11,7 +11,10 @@ import { expectNoA11yProblems, renderPages } from '../__testUtils__';
 
 const RUNNING = { phase: 'Running', state: 'Running' } as const;
 
-function mockSteps(phases: Record<string, NodeView['phase']>) {
+function mockSteps(
+  phases: Record<string, NodeView['phase']>,
+  changes: Record<string, Partial<NodeView>> = {},
+) {
   const containers = [
     { name: 'main', image: 'node:22' },
     { name: 'db', image: 'postgres:17' },
@@ -19,12 +22,13 @@ function mockSteps(phases: Record<string, NodeView['phase']>) {
   const nodes = Object.entries(phases).map(
     ([id, phase]): NodeView => ({
       id,
-      name: `run.${id}`,
+      name: `deploy-1.${id}`,
       displayName: id,
       type: 'Pod',
       phase,
       children: [],
       pod: { name: `run-${id}-42`, containers },
+      ...changes[id],
     }),
   );
   jest
@@ -68,6 +72,55 @@ it('follows the current step, and stays with a selected one', async () => {
   await expectLog('log of build in main');
   await click(/^Follow the run/);
   await expectLog('log of test in main');
+});
+
+it.each(['overview', 'logs'])(
+  'opens %s on the last main step, not on the exit handler',
+  async tab => {
+    mockSteps(
+      { copy: 'Succeeded', notify: 'Succeeded' },
+      {
+        copy: { finishedAt: '2027-01-01T10:00:00Z' },
+        notify: {
+          name: 'deploy-1.onExit[0].notify',
+          finishedAt: '2027-01-01T10:01:00Z',
+        },
+      },
+    );
+    await renderJob(tab);
+    await expectLog('log of copy in main');
+  },
+);
+
+it('lists a step before those that depend on it', async () => {
+  mockSteps(
+    { lint: 'Running', copy: 'NotStarted', locate: 'Succeeded' },
+    { locate: { children: ['copy'] } },
+  );
+  await renderJob('overview');
+  const list = await screen.findByRole('list', { name: /^Steps of this run/ });
+  expect(list).toHaveTextContent(
+    /^lint Running.*locate Completed.*copy Not started/,
+  );
+});
+
+it('shows the pod and the error of the selected try', async () => {
+  const tries: NodeView['tries'] = [
+    {
+      id: 'first',
+      phase: 'Failed',
+      message: 'Exit code 3',
+      podName: 'run-build-7',
+    },
+    { id: 'second', phase: 'Running', podName: 'run-build-42' },
+  ];
+  mockSteps({ build: 'Running' }, { build: { tries } });
+  await renderJob('overview');
+  await userEvent.selectOptions(await screen.findByLabelText('Try'), 'first');
+  await expectLog('log of first in main');
+  expect(screen.getByRole('region', { name: 'build' })).toHaveTextContent(
+    /Exit code 3.*StatusFailed.*Podrun-build-7/s,
+  );
 });
 
 it('shows the pod, images and containers of a single step, without buttons for a graph', async () => {

@@ -11,6 +11,7 @@ import {
   listAttemptAuthors,
   readRun,
   validateRunStart,
+  describeMissingWorkflow,
   type AttemptRecord,
   type CallContext,
   type LiveWorkload,
@@ -52,7 +53,7 @@ export async function planRetry(
   const connection = store.connections.get(namespace);
   if (!connection) return `The namespace ${namespace} is no longer connected`;
   if (!failed || failed.metadata.deletionTimestamp)
-    return "The run's Workflow has been deleted, and only that has its finished steps";
+    return describeMissingWorkflow(stored);
   const start = seals.readStart(failed, attempt);
   if (!start || !failed.status?.finishedAt)
     return "The run's Workflow was changed outside Backstage, or its integrity key was removed";

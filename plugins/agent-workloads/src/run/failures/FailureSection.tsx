@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import Button from '@material-ui/core/Button';
-import { makeStyles } from '@material-ui/core/styles';
+import { makeStyles, useTheme } from '@material-ui/core/styles';
+import Typography from '@material-ui/core/Typography';
 import type {
   AttemptView,
   WorkloadDetail,
@@ -10,15 +11,22 @@ import { CompactSelect } from '../../shared/components/CompactSelect';
 import { Notice } from '../../shared/components/Notice';
 import { QuotingText } from '../../shared/components/RefText';
 import { Section } from '../../shared/components/Section';
+import { ToneIcon } from '../../shared/components/ToneIcon';
 import { getStepTitle } from '../../shared/format/stepTitle';
 import { useLinks } from '../../shared/hooks/useLinks';
 import { useText } from '../../shared/hooks/useText';
+import { toneColor } from '../../shared/theme/toneColors';
 import { isRetrySuggested } from '../controls';
 import { listContainers } from '../logs/logSteps';
 import { LogTail } from '../logs/LogTail';
 import { RetryDialog } from '../RetryDialog';
 import { useSelection } from '../useAttemptParams';
-import { findFailure, hasFailureCard, listShownFailures } from './failedSteps';
+import {
+  findFailure,
+  hasFailureCard,
+  hasOnlyExitHandlerFailed,
+  listShownFailures,
+} from './failedSteps';
 import {
   formatFailureTitle,
   formatRunMessage,
@@ -46,6 +54,7 @@ export const FailureSection = (props: {
   const attempt = view?.attempt ?? record.attempt;
   const t = useText();
   const classes = useStyles();
+  const theme = useTheme();
   const links = useLinks();
   const [selected, select] = useSelection('node', attempt);
   const [isRetrying, setRetrying] = useState(false);
@@ -60,8 +69,16 @@ export const FailureSection = (props: {
   // The title only counts the items of a loop.
   const isItem = view && step && findFailure(view, step)?.loop !== undefined;
   const hasLog = step?.type === 'Pod';
+  // The panel of a selected step has its error and its whole log.
+  const isInPanel = step?.id === selected;
+  const tone = hasFailed ? 'failed' : 'blocked';
   return (
     <Section
+      icon={
+        <span style={{ display: 'flex', color: toneColor(theme, tone) }}>
+          <ToneIcon tone={tone} />
+        </span>
+      }
       title={
         view && step
           ? formatFailureTitle(t, view, step)
@@ -91,6 +108,11 @@ export const FailureSection = (props: {
       }
     >
       <div className={classes.parts}>
+        {view && hasFailed && hasOnlyExitHandlerFailed(view) && (
+          <Typography variant="body2">
+            {t('workload.failure.onlyExitHandler')}
+          </Typography>
+        )}
         {runMessage && (
           <Notice severity="error" style={{ whiteSpace: 'pre-line' }}>
             <QuotingText text={runMessage} />
@@ -110,12 +132,12 @@ export const FailureSection = (props: {
             />
           </div>
         )}
-        {step?.message && !runMessage?.includes(step.message) && (
+        {step?.message && !isInPanel && !runMessage?.includes(step.message) && (
           <Notice severity={hasFailed ? 'error' : 'warning'}>
             {step.message}
           </Notice>
         )}
-        {view && hasLog && (
+        {view && hasLog && !isInPanel && (
           <LogTail
             logRef={{
               workload,

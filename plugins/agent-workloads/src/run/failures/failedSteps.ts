@@ -4,6 +4,7 @@ import type {
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getShownState } from '../../shared/theme/tone';
+import { isInExitHandler } from '../steps/exitHandler';
 
 type Failures = Pick<AttemptView, 'nodes' | 'failures'>;
 
@@ -18,6 +19,12 @@ export function listShownFailures(view: AttemptView): NodeView[] {
   return getShownState(view) === 'Failed'
     ? listEndingSteps(view).filter(({ type }) => type !== 'Suspend')
     : [];
+}
+
+/** The backend blames the exit handler only if the entrypoint has succeeded. */
+export function hasOnlyExitHandlerFailed(view: AttemptView): boolean {
+  const steps = listEndingSteps(view);
+  return steps.length > 0 && steps.every(step => isInExitHandler(view, step));
 }
 
 export function findFailure(

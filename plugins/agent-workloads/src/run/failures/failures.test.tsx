@@ -53,7 +53,12 @@ it('opens the step that the backend blames, and keeps another choice across tabs
     /: lint$/,
   );
 
+  expect(screen.queryByText(/main steps succeeded/)).toBeNull();
+
   await userEvent.selectOptions(screen.getByLabelText('2 failed steps'), 'eu');
+  expect(await screen.findByRole('region', { name: 'eu' })).toContainElement(
+    screen.getByRole('log'),
+  );
   const logs = screen.getByRole('tab', { name: 'Logs' });
   expect(logs.getAttribute('href')).toMatch(/\?node=eu&attempt=1$/);
   await userEvent.click(logs);
@@ -95,6 +100,29 @@ it('tells of a failure in one card, with one Retry', async () => {
   await userEvent.click(screen.getByRole('tab', { name: 'Logs' }));
   expect(await screen.findByText(message)).toBeVisible();
   expect(screen.getByRole('button', { name: 'Retry' })).toBeInTheDocument();
+});
+
+it('says that only the exit handler failed, and links the address of a missing log', async () => {
+  mockAttempt({
+    workflowName: 'run',
+    nodes: [
+      aStep('copy', { phase: 'Succeeded' }),
+      aStep('notify', { name: 'run.onExit[0].notify' }),
+    ],
+    failures: [{ effect: 'EndedRun', nodeIds: ['notify'] }],
+  });
+  const url = 'https://argo.example.com/workflows/shop/run';
+  jest.spyOn(RecordedPortal.prototype, 'readLog').mockImplementation(() => {
+    throw new Error(`The pod is gone. Open the run in Argo: ${url}`);
+  });
+  const outsideRun = anOutsideRun({ gate: { state: 'Approved' } });
+  Object.assign(outsideRun.workload, { phase: 'Failed', state: 'Failed' });
+  await renderPages(`${OUTSIDE_RUN}/overview`, { outsideRun });
+  const card = await screen.findByRole('region', { name: 'notify failed' });
+  expect(card).toHaveTextContent('The run’s main steps succeeded');
+  expect(
+    await within(card).findByRole('link', { name: /^https:/ }),
+  ).toHaveAttribute('href', url);
 });
 
 it('puts the cause of a traceback before the last lines', async () => {

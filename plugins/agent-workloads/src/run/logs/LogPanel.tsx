@@ -12,6 +12,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Muted } from '../../shared/components/Muted';
 import { Notice } from '../../shared/components/Notice';
+import { LinkedText } from '../LinkedText';
 import { useNumberedLog } from './useNumberedLog';
 import { useDownload } from '../../files/useDownload';
 import { countLines, type LogBlock } from './logText';
@@ -27,7 +28,8 @@ const MIN_HEIGHT = '45vh';
 
 const useStyles = makeStyles(theme => ({
   found: { display: 'flex', alignItems: 'center' },
-  space: { flex: 1 },
+  search: { flex: '1 1 170px', maxWidth: 260, '& > *': { width: '100%' } },
+  buttons: { display: 'flex', gap: theme.spacing(0.5), marginLeft: 'auto' },
   note: { padding: theme.spacing(1, 2) },
 }));
 
@@ -89,16 +91,18 @@ export const LogPanel = (props: {
     <>
       <ControlBar>
         {choices}
-        <SearchField
-          label={t('workload.logs.search')}
-          value={search}
-          onChange={text => {
-            setSearch(text);
-            setChosen(0);
-            setOpenAt(undefined);
-            setAtEnd(!text && follow);
-          }}
-        />
+        <div className={classes.search}>
+          <SearchField
+            label={t('workload.logs.search')}
+            value={search}
+            onChange={text => {
+              setSearch(text);
+              setChosen(0);
+              setOpenAt(undefined);
+              setAtEnd(!text && follow);
+            }}
+          />
+        </div>
         {search && (
           <div className={classes.found}>
             <Typography variant="body2" role="status">
@@ -127,23 +131,24 @@ export const LogPanel = (props: {
             </IconButton>
           </div>
         )}
-        <div className={classes.space} />
-        {state === 'following' && (
-          <Button size="small" onClick={() => setAtEnd(!atEnd)}>
-            {t(atEnd ? 'workload.logs.pause' : 'workload.logs.follow')}
+        <div className={classes.buttons}>
+          {state === 'following' && (
+            <Button size="small" onClick={() => setAtEnd(!atEnd)}>
+              {t(atEnd ? 'workload.logs.pause' : 'workload.logs.follow')}
+            </Button>
+          )}
+          <Button
+            size="small"
+            aria-pressed={wrap}
+            variant={wrap ? 'outlined' : 'text'}
+            onClick={() => setWrap(!wrap)}
+          >
+            {t('workload.logs.wrap')}
           </Button>
-        )}
-        <Button
-          size="small"
-          aria-pressed={wrap}
-          variant={wrap ? 'outlined' : 'text'}
-          onClick={() => setWrap(!wrap)}
-        >
-          {t('workload.logs.wrap')}
-        </Button>
-        <Button size="small" disabled={isBusy} onClick={download}>
-          {t('workload.logs.download')}
-        </Button>
+          <Button size="small" disabled={isBusy} onClick={download}>
+            {t('workload.logs.download')}
+          </Button>
+        </div>
       </ControlBar>
       {error && (
         <Notice
@@ -155,7 +160,7 @@ export const LogPanel = (props: {
             </Button>
           }
         >
-          {error.message}
+          <LinkedText text={error.message} />
         </Notice>
       )}
       <LogRange

@@ -5,6 +5,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Muted } from '../../shared/components/Muted';
 import { Notice } from '../../shared/components/Notice';
+import { LinkedText } from '../LinkedText';
 import { useFreeHeight } from './useFreeHeight';
 import { useLog } from './useLog';
 import { addText, countLines, flushLastLine, NO_LOG } from './logText';
@@ -39,7 +40,13 @@ export const LogTail = (props: {
   return (
     <>
       {(error || empty) && (
-        <Muted as="div">{error?.message ?? t('workload.logs.silent')}</Muted>
+        <Muted as="div">
+          {error ? (
+            <LinkedText text={error.message} />
+          ) : (
+            t('workload.logs.silent')
+          )}
+        </Muted>
       )}
       {cause && !props.message?.includes(cause) && (
         <Notice severity="error">{cause}</Notice>

@@ -18,6 +18,20 @@ it.each([
     '{"level":50,"msg":"no"}',
     { level: 'error', tone: 'failed', message: 'no' },
   ],
+  [
+    '{"level":"warning","event":"slow"}',
+    { level: 'warning', tone: 'waiting', message: 'slow' },
+  ],
+  ['{"event":"push"}', undefined],
+  [
+    '{"time":1700000000012,"msg":"a"}',
+    { time: '2023-11-14T22:13:20.012Z', message: 'a' },
+  ],
+  [
+    '{"ts":1700000000.5,"msg":"a"}',
+    { time: '2023-11-14T22:13:20.500Z', message: 'a' },
+  ],
+  ['{"time":42,"msg":"a"}', { time: '42', message: 'a' }],
   ['{"level":"info"}', undefined],
   ['{"message":{"a":1}}', undefined],
   ['{broken}', undefined],
@@ -78,13 +92,13 @@ it('marks words between which a log has more than one space', () => {
   ]);
 });
 
-it('keeps the digits of long numbers in every field', () => {
+it('keeps the digits of long numbers', () => {
   expect(
     readRecord(
       '{"ts":1767092349123456789,"msg":"a,\\n  \\"b","ids":[12345678901234567890,"x"],"price":1.10}',
     ),
   ).toEqual({
-    time: '1767092349123456789',
+    time: '2025-12-30T10:59:09.123Z',
     message: 'a,\n  "b',
     rest: '{\n  "ids": [\n    12345678901234567890,\n    "x"\n  ],\n  "price": 1.10\n}',
   });

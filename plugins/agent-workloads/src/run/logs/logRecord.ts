@@ -38,21 +38,35 @@ export function readRecord(line: string): LogRecord | undefined {
     fields.splice(fields.indexOf(field), 1);
     return field.json.startsWith('"') ? JSON.parse(field.json) : field.json;
   };
-  const message = extractField(MESSAGES);
-  if (message === undefined) return undefined;
   const written = extractField(LEVELS);
+  // Structlog calls its message `event`. Without a level, that is more likely data.
+  const message =
+    extractField(MESSAGES) ??
+    (written === undefined ? undefined : extractField(['event']));
+  if (message === undefined) return undefined;
   const level = LEVEL_NAMES.get(written) ?? written;
   const time = extractField(TIMES);
   const rest = fields.map(
     ({ name, json }) => `  ${JSON.stringify(name)}: ${json}`,
   );
   return {
-    time,
+    time: time && formatTime(time),
     level,
     tone: getLevelTone(level),
     message,
     ...(rest.length > 0 && { rest: `{\n${rest.join(',\n')}\n}` }),
   };
+}
+
+/** Unix time from 2001 on, in seconds, or in milliseconds, microseconds or nanoseconds. */
+const UNIX_TIME = /^([1-9]\d{9})(?:\.(\d+)|(\d{3}|\d{6}|\d{9}))?$/;
+
+/** Pino and Zap write Unix time. It is shown as other loggers write theirs. */
+function formatTime(time: string): string {
+  const [, seconds, fraction, digits] = UNIX_TIME.exec(time) ?? [];
+  if (!seconds) return time;
+  const ms = (fraction ?? digits ?? '').padEnd(3, '0').slice(0, 3);
+  return new Date(Number(seconds + ms)).toISOString();
 }
 
 function getLevelTone(level = ''): Tone | undefined {

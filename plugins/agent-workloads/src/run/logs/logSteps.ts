@@ -3,6 +3,8 @@ import type {
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { listEndingSteps } from '../failures/failedSteps';
+import { findLastMainStep } from '../steps/exitHandler';
+import { sortByDependencies } from '../steps/sortByDependencies';
 
 const NEVER_RAN = ['NotStarted', 'Skipped', 'Omitted'];
 
@@ -13,9 +15,9 @@ export function hasLog({ type, phase }: NodeView): boolean {
   return type === 'Pod' && !NEVER_RAN.includes(phase);
 }
 
-/** The steps that have a log. */
+/** The steps that have a log, in order. */
 export function listStepsWithLogs(nodes: readonly NodeView[]): NodeView[] {
-  return nodes.filter(hasLog);
+  return sortByDependencies(nodes).filter(hasLog);
 }
 
 /** Whether a step still writes its log. */
@@ -23,15 +25,15 @@ export function isStepActive({ phase }: Pick<NodeView, 'phase'>): boolean {
   return phase === 'Pending' || phase === 'Running';
 }
 
-/** The step whose log opens by default: the one that ended the run, else an active one, else the last. */
+/** The step whose log opens by default: the one that ended the run, else an active one, else the last main step. */
 export function findDefaultStep(
-  view: Pick<AttemptView, 'nodes' | 'failures'>,
+  view: Pick<AttemptView, 'nodes' | 'failures' | 'workflowName'>,
 ): NodeView | undefined {
   const steps = listStepsWithLogs(view.nodes);
   return (
     listStepsWithLogs(listEndingSteps(view))[0] ??
     steps.find(isStepActive) ??
-    steps.at(-1)
+    findLastMainStep(view, steps)
   );
 }
 

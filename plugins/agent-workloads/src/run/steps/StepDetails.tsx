@@ -18,6 +18,7 @@ import { StepList } from './StepList';
 import { StepPanel } from './StepPanel';
 import { useText } from '../../shared/hooks/useText';
 import { useGateAnswers } from './useGateAnswers';
+import { useShownTry } from './useShownTry';
 
 type Props = {
   workload: WorkloadDetail;
@@ -92,6 +93,7 @@ function OneStep(props: Props & { step: NodeView; parentId?: string }) {
   const links = useLinks();
   const gate = isGate(step) ? gates.get(step.id) : undefined;
   const answers = useGateAnswers(workload, attempt).get(step.id);
+  const shownTry = useShownTry(step);
   const leaveButton = props.canFollow ? (
     <Button size="small" color="primary" onClick={() => onChoose(undefined)}>
       {t('workload.node.follow')}
@@ -107,7 +109,7 @@ function OneStep(props: Props & { step: NodeView; parentId?: string }) {
   );
   return (
     <StepPanel
-      step={step}
+      step={shownTry}
       gate={gate}
       answers={answers}
       gateLink={

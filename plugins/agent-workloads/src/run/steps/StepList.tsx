@@ -9,7 +9,7 @@ import {
 import type { GateStates } from './stepStates';
 import { BlockedText } from './BlockedText';
 import { formatRetry } from './formatRetry';
-import { StepStateLabel } from '../../shared/components/PhaseLabel';
+import { StepStateIcon } from './StepStateIcon';
 import { SearchField } from '../../shared/components/SearchField';
 import { Elapsed } from '../../shared/components/Times';
 import { useText } from '../../shared/hooks/useText';
@@ -27,7 +27,7 @@ const useStyles = makeStyles(theme => ({
     display: 'flex',
     flexWrap: 'wrap',
     alignItems: 'center',
-    gap: theme.spacing(0.5, 1.5),
+    gap: theme.spacing(0.5, 1),
     width: '100%',
     padding: theme.spacing(1, 2),
     font: 'inherit',
@@ -48,27 +48,20 @@ const useStyles = makeStyles(theme => ({
       outlineOffset: -3,
     },
   },
-  // A long name takes the row's first line, and the state moves below it.
   name: {
     display: '-webkit-box',
     WebkitBoxOrient: 'vertical',
     WebkitLineClamp: 2,
     overflow: 'hidden',
-    flex: '1 1 auto',
+    flex: '1 1 0',
     minWidth: 0,
     fontWeight: 600,
     overflowWrap: 'anywhere',
   },
-  state: {
-    display: 'flex',
-    alignItems: 'center',
-    gap: theme.spacing(1),
-    marginLeft: 'auto',
-  },
+  // Screen readers still get the name first.
+  state: { display: 'flex', order: -1, fontSize: '1rem' },
   blocked: { flexBasis: '100%', overflowWrap: 'anywhere' },
   time: {
-    minWidth: 56,
-    textAlign: 'right',
     color: theme.palette.text.secondary,
     fontVariantNumeric: 'tabular-nums',
   },
@@ -133,11 +126,13 @@ export const StepList = (props: Props) => {
                 onClick={() => props.onChoose(step.id)}
               >
                 <span className={classes.name}>{getStepTitle(step)}</span>{' '}
-                <span className={classes.state}>
-                  <StepStateLabel step={step} gate={gates.get(step.id)} />{' '}
-                  <span className={classes.time}>
-                    <Elapsed from={step.startedAt} to={step.finishedAt} />
-                  </span>
+                <StepStateIcon
+                  step={step}
+                  gate={gates.get(step.id)}
+                  className={classes.state}
+                />{' '}
+                <span className={classes.time}>
+                  <Elapsed from={step.startedAt} to={step.finishedAt} />
                 </span>
                 {step.blocked && (
                   <span className={classes.blocked}>

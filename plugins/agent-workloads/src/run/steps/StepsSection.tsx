@@ -14,11 +14,13 @@ import {
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Section } from '../../shared/components/Section';
+import { useIsNarrow } from '../../shared/hooks/useIsNarrow';
 import { useText } from '../../shared/hooks/useText';
 import { getLastTryId, findActiveStep } from '../logs/logSteps';
 import { listShownFailures } from '../failures/failedSteps';
 import { useSelection } from '../useAttemptParams';
 import { findCurrentStep } from './findCurrentStep';
+import { sortByDependencies } from './sortByDependencies';
 import { findChosen, toStepBoxes } from './stepBoxes';
 import { StepDetails } from './StepDetails';
 import { StepFinder } from './StepFinder';
@@ -33,6 +35,8 @@ import { getStepTitle } from '../../shared/format/stepTitle';
 
 /** With fewer steps, people need no search. */
 const SEARCH_THRESHOLD = 12;
+/** Three and a half rows, so that the log below them starts on a phone's first screen. */
+const SHORT_LIST_HEIGHT = '130px';
 
 const useStyles = makeStyles(theme => ({
   // The details go below the steps where the host leaves too little room for both.
@@ -64,6 +68,8 @@ export const StepsSection = (props: {
   const isSingle = nodes.length === 1;
   const viewMode = isSingle ? 'list' : preferredView;
   const steps = useMemo(() => toStepBoxes(nodes), [nodes]);
+  const sortedSteps = useMemo(() => sortByDependencies(nodes), [nodes]);
+  const isNarrow = useIsNarrow();
   const gates = useGateStates(workload, attempt);
   const [id, select] = useSelection('node', attempt);
   const [clickedId, setClickedId] = useState<string>();
@@ -71,7 +77,7 @@ export const StepsSection = (props: {
     setClickedId(next);
     select(next);
   };
-  // A section above shows some failed steps, so only a click here scrolls away from those.
+  // The card above also selects failed steps, so only a click here scrolls away from it.
   const scrolls =
     id === clickedId || listShownFailures(view).every(step => step.id !== id);
   const current = useMemo(() => findCurrentStep(view, gates), [view, gates]);
@@ -102,6 +108,7 @@ export const StepsSection = (props: {
       onChoose={setId}
     />
   );
+  const isShort = isNarrow && viewMode === 'list' && details !== undefined;
   const renderContent = (maxHeight: string) => (
     <>
       {activeStep && (
@@ -113,7 +120,7 @@ export const StepsSection = (props: {
       )}
       {viewMode === 'list' ? (
         <StepList
-          steps={nodes}
+          steps={sortedSteps}
           gates={gates}
           label={t('workload.graph.label')}
           chosen={chosen?.step?.id}
@@ -171,7 +178,10 @@ export const StepsSection = (props: {
     <>
       {/* Its button gets the focus back after the full screen. */}
       {renderColumns(
-        renderSection(false, !isFull && renderContent('60vh')),
+        renderSection(
+          false,
+          !isFull && renderContent(isShort ? SHORT_LIST_HEIGHT : '60vh'),
+        ),
         !isFull && details,
       )}
       <Dialog

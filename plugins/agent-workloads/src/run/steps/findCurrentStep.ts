@@ -3,6 +3,8 @@ import type {
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { listEndingSteps } from '../failures/failedSteps';
+import { findLastMainStep } from './exitHandler';
+import { sortByDependencies } from './sortByDependencies';
 import { sortByUrgency, type GateStates } from './stepStates';
 
 const ACTIVE: ReadonlyArray<NodeView['phase']> = [
@@ -11,19 +13,20 @@ const ACTIVE: ReadonlyArray<NodeView['phase']> = [
   'Waiting',
 ];
 
-/** Where a run is: at the step that ended it, at its most urgent active step, or else at the last one that finished. */
+/** Where a run is: at the step that ended it, at its most urgent active step, or else at the last main step that finished. */
 export function findCurrentStep(
-  view: Pick<AttemptView, 'nodes' | 'failures'>,
+  view: Pick<AttemptView, 'nodes' | 'failures' | 'workflowName'>,
   gates: GateStates,
 ): NodeView | undefined {
   const { nodes } = view;
   const active = nodes.filter(({ phase }) => ACTIVE.includes(phase));
+  // Argo's times have whole seconds, so the steps' order decides a tie.
+  const finished = sortByDependencies(nodes)
+    .filter(({ finishedAt, type }) => finishedAt && type !== 'Skipped')
+    .sort((a, b) => (a.finishedAt ?? '').localeCompare(b.finishedAt ?? ''));
   return (
     listEndingSteps(view)[0] ??
     sortByUrgency(active, gates)[0] ??
-    nodes
-      .filter(({ finishedAt, type }) => finishedAt && type !== 'Skipped')
-      .sort((a, b) => (a.finishedAt ?? '').localeCompare(b.finishedAt ?? ''))
-      .at(-1)
+    findLastMainStep(view, finished)
   );
 }

@@ -19,6 +19,12 @@ const useStyles = makeStyles(theme => ({
     fontSize: '1rem',
     overflowWrap: 'anywhere',
   },
+  icon: {
+    display: 'inline-flex',
+    marginRight: theme.spacing(1),
+    fontSize: '1.125rem',
+    verticalAlign: 'text-bottom',
+  },
   body: { padding: theme.spacing(1.5, 2, 2) },
   flush: { padding: 0 },
 }));
@@ -26,13 +32,15 @@ const useStyles = makeStyles(theme => ({
 /** A part of a page with a heading. */
 export const Section = (props: {
   title: string;
+  /** Before the title. */
+  icon?: ReactNode;
   aside?: ReactNode;
   flush?: boolean;
   /** Ref to the heading, to move the focus there. */
   headingRef?: Ref<HTMLHeadingElement>;
   children: ReactNode;
 }) => {
-  const { title, aside, flush, headingRef, children } = props;
+  const { title, icon, aside, flush, headingRef, children } = props;
   const classes = useStyles();
   const id = useId();
   return (
@@ -51,6 +59,7 @@ export const Section = (props: {
           component="h2"
           className={classes.title}
         >
+          {icon && <span className={classes.icon}>{icon}</span>}
           {title}
         </Typography>
         {aside}

@@ -115,7 +115,9 @@ it('says how long the pipeline usually takes, once three other runs have complet
       name: `run-${minutes}`,
       workloadUid: `uid-${minutes}`,
       phase: 'Completed',
-      createdAt: '2026-11-22T12:00:00Z',
+      // It waited for three hours at a start gate.
+      createdAt: '2026-11-22T09:00:00Z',
+      startedAt: '2026-11-22T12:00:00Z',
       finishedAt: `2026-11-22T12:${minutes}:00Z`,
       ...change,
     });
@@ -123,10 +125,21 @@ it('says how long the pipeline usually takes, once three other runs have complet
   await archive(50);
   await archive(11, { phase: 'Failed' });
   await archive(12, { attempt: 2 });
+  await archive(14, { startedAt: undefined });
   await archive(13, { namespace: 'other' });
   expect(await get()).not.toHaveProperty('usualDurationSeconds');
   await archive(20);
   expect((await get()).usualDurationSeconds).toBe(20 * 60);
+});
+
+it('offers no retry once the Workflow is deleted', async () => {
+  expect((await get()).controls.refusals).not.toHaveProperty('retry');
+  api.store.workflows.receive(api.store.workflows.list()[0] as Workflow, true);
+  const { refusals } = (await get()).controls;
+  expect(refusals.retry).toBe(
+    "The run's Workflow has been deleted, so its failed steps can't be retried",
+  );
+  expect(refusals).not.toHaveProperty('runAgain');
 });
 
 it('warns that another run may have replaced a file with a fixed key', async () => {

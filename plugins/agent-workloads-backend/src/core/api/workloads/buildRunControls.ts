@@ -12,6 +12,7 @@ import {
   evaluateStopRequest,
   type AttemptRequestOutcome,
   evaluateRetry,
+  describeMissingWorkflow,
 } from '../../domain/workload/runAgain';
 import { diffSpecFields, computeSpecDigest } from '../../domain/workload/spec';
 import { getStopIntent } from '../../domain/workload/stop';
@@ -62,7 +63,9 @@ export function buildRunControls(
     evaluateRunAgain(stored, requests, attempt, live.retry),
   );
   const retry =
-    live.kind.usesConnection && findStartDenial(evaluateRetry(live, attempt));
+    live.kind.usesConnection &&
+    (findStartDenial(evaluateRetry(live, attempt)) ??
+      findWorkflowRefusal(live));
   const stop = findDenial(
     'stop',
     evaluateStopRequest(stored, requests, {
@@ -88,6 +91,18 @@ export function buildRunControls(
       ...(remove && { delete: remove }),
     },
   };
+}
+
+/** While its watch fails, the cache may lack a Workflow that exists. */
+function findWorkflowRefusal({
+  store,
+  stored,
+  workflow,
+}: LiveWorkload): string | undefined {
+  const isMissing = workflow
+    ? workflow.metadata.deletionTimestamp
+    : !store.workflows.getNamespaceProblem(stored.metadata.namespace);
+  return isMissing ? describeMissingWorkflow(stored) : undefined;
 }
 
 /** A workload keeps its owner, so its next attempt would belong to a team that has left the namespace. */

@@ -18,7 +18,7 @@ export async function findUsualDuration(
     { limit: LAST_RUNS, exceptUid: uid, filter: readable.filter },
   );
   const durations = runs
-    .map(run => Date.parse(run.finishedAt) - Date.parse(run.createdAt))
+    .map(run => Date.parse(run.finishedAt) - Date.parse(run.startedAt))
     .filter(ms => ms >= 0)
     .sort((a, b) => a - b);
   const median = durations[Math.floor(durations.length / 2)];

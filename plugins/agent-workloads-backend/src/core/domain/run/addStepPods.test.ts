@@ -5,7 +5,11 @@ import { readWorkflow } from './readWorkflow';
 import { RUN_KINDS } from './runKind';
 
 /** A run whose exit handler `bye` has failed. */
-function read(template: Partial<ArgoTemplate>, node: Partial<ArgoNode> = {}) {
+function read(
+  template: Partial<ArgoTemplate>,
+  node: Partial<ArgoNode> = {},
+  tries: string[] = [],
+) {
   const base = aWorkflow();
   const aNode = (id: string, name: string, templateName: string): ArgoNode => ({
     id,
@@ -37,6 +41,12 @@ function read(template: Partial<ArgoTemplate>, node: Partial<ArgoNode> = {}) {
           inputs: { parameters: [{ name: 'tool', value: 'psql' }] },
           ...node,
         },
+        ...Object.fromEntries(
+          tries.map((id, index) => [
+            id,
+            aNode(id, `job.onExit(${index})`, 'bye'),
+          ]),
+        ),
       },
     },
   };
@@ -83,20 +93,30 @@ it.each<[string, Partial<ArgoTemplate>, object[]]>([
   expect(read(template).step?.pod).toEqual({ name: 'job-bye-42', containers });
 });
 
+it('names the pod of each try', () => {
+  const children = ['job-7', 'job-8'];
+  const { step } = read({}, { type: 'Retry', children }, children);
+  expect(step?.tries?.map(({ podName }) => podName)).toEqual([
+    'job-bye-7',
+    'job-bye-8',
+  ]);
+  expect(step?.pod?.name).toBe('job-bye-8');
+});
+
 it('gives a step from the cache no pod', () => {
   const { step } = read({}, { memoizationStatus: { hit: true } });
   expect(step).not.toHaveProperty('pod');
 });
 
 it.each([
-  ['main: Error (exit code 2)', 'Exit handler bye failed with exit code 2'],
-  ['main: Error (exit code 2): no route', 'Exit handler bye: no route'],
+  ['main: Error (exit code 2)', 'bye (exit handler) failed with exit code 2'],
+  ['main: Error (exit code 2): no route', 'Step bye (exit handler): no route'],
   [
     'proxy: Error (exit code 2)',
-    'Exit handler bye failed with exit code 2 in container proxy',
+    'bye (exit handler) failed with exit code 2 in container proxy',
   ],
 ])('names an exit handler that failed with %j', (message, expected) => {
   const { run, step } = read({}, { message });
-  expect(step?.title).toBe('Exit handler bye');
+  expect(step?.title).toBe('bye (exit handler)');
   expect(describeEndingSteps(run)).toBe(expected);
 });

@@ -19,14 +19,14 @@ export function addStepPods(
   const globals = [workflow.spec, spec].flatMap(
     each => each.arguments?.parameters ?? [],
   );
+  const runPods = listRunPods({
+    nodes: [...views],
+    workflowName,
+    podNameFormat: annotations?.[POD_NAME_FORMAT_ANNOTATION],
+  });
+  const podNames = new Map(runPods.map(pod => [pod.node.id, pod.podName]));
   // The last try of a step wins.
-  const pods = new Map(
-    listRunPods({
-      nodes: [...views],
-      workflowName,
-      podNameFormat: annotations?.[POD_NAME_FORMAT_ANNOTATION],
-    }).map(pod => [pod.step, pod]),
-  );
+  const pods = new Map(runPods.map(pod => [pod.step, pod]));
   return views.map(view => {
     const pod = pods.get(view);
     const node = nodes[pod?.node.id ?? ''];
@@ -39,7 +39,15 @@ export function addStepPods(
     const containers = listPodContainers(template, spec, text =>
       fillParameters(text, scopes),
     );
-    return { ...view, pod: { name: pod.podName, containers } };
+    const tries = view.tries?.map(each => ({
+      ...each,
+      podName: podNames.get(each.id),
+    }));
+    return {
+      ...view,
+      ...(tries && { tries }),
+      pod: { name: pod.podName, containers },
+    };
   });
 }
 

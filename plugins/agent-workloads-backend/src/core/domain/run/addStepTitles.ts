@@ -2,6 +2,7 @@ import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads
 import { readStepTitle } from '../pipeline/stepTitle';
 import type { ArgoNode, Workflow } from '../argo/types';
 import { formatNodeTitle } from '../argo/nodes/formatNodeTitle';
+import { isInExitHandler } from '../argo/nodes/locateNode';
 import { findNodeTemplate } from '../argo/templates/resolveTemplate';
 
 /**
@@ -28,13 +29,15 @@ export function addStepTitles(
     // Argo names an entrypoint that is a single step after the Workflow.
     if (!title && view.name === workflow.metadata.name)
       return { ...view, title: view.templateName };
+    if (!title && nameCounts.get(view.displayName) !== 1)
+      return {
+        ...view,
+        title: formatNodeTitle(workflow.metadata.name, view.name),
+      };
     if (!title)
-      return nameCounts.get(view.displayName) === 1
-        ? view
-        : {
-            ...view,
-            title: formatNodeTitle(workflow.metadata.name, view.name),
-          };
+      return isExitHandlerStep(view)
+        ? { ...view, title: formatExitHandler(view) }
+        : view;
     const isShared = counts.get(title) !== 1;
     return {
       ...view,
@@ -48,8 +51,14 @@ export function isExitHandler({ displayName, type }: NodeView): boolean {
   return type !== 'Suspend' && displayName.endsWith('.onExit');
 }
 
-export function formatExitHandler({ templateName = '' }: NodeView): string {
-  return `Exit handler ${templateName}`.trim();
+/** True for any step of an exit handler, which can also be `steps` or a DAG. */
+export function isExitHandlerStep(view: NodeView): boolean {
+  return !['Suspend', 'Container'].includes(view.type) && isInExitHandler(view);
+}
+
+export function formatExitHandler(view: NodeView): string {
+  const name = isExitHandler(view) ? view.templateName : view.displayName;
+  return name ? `${name} (exit handler)` : 'Exit handler';
 }
 
 function count<T>(items: readonly T[]): Map<T, number> {

@@ -200,6 +200,28 @@ it.each<[string, Row[], string[], ...ArgoTemplate[]]>([
   expect(run.endedBy).toEqual(ids(expected));
 });
 
+it.each<[string, Row[]]>([
+  [
+    'steps',
+    [
+      ['.onExit', 'Steps Failed'],
+      ['.onExit[0]', 'StepGroup Failed'],
+      ['.onExit[0].notify', 'Pod Failed', [], 'no route'],
+    ],
+  ],
+  [
+    'a DAG',
+    [
+      ['.onExit', 'DAG Failed'],
+      ['.onExit.notify', 'Pod Failed', [], 'no route'],
+    ],
+  ],
+])('names the step of an exit handler made of %s', (_, rows) => {
+  const run = read([['', 'Pod Succeeded'], ...rows]);
+  expect(run.graph.at(-1)?.title).toBe('notify (exit handler)');
+  expect(describeEndingSteps(run)).toBe('Step notify (exit handler): no route');
+});
+
 const items = (phases: string[]) =>
   phases.map((phase, i): Row => [`[1].index(${i}:t.${i})`, `Pod ${phase}`]);
 

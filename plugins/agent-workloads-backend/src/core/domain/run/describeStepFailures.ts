@@ -1,7 +1,11 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { formatStepNames } from '../formatStepNames';
 import { formatNodeTitle } from '../argo/nodes/formatNodeTitle';
-import { formatExitHandler, isExitHandler } from './addStepTitles';
+import {
+  formatExitHandler,
+  isExitHandler,
+  isExitHandlerStep,
+} from './addStepTitles';
 import { listStepFailures, type StepFailure } from './listStepFailures';
 import type { Run } from './Run';
 
@@ -50,7 +54,7 @@ function describeStep(step: NodeView, name: string): string {
   if (!step.message) return `${name} failed`;
   const [, code] = EXIT_CODE.exec(step.message) ?? [];
   if (code) return `${name} failed with exit code ${code}`;
-  return `${isExitHandler(step) ? '' : 'Step '}${name}: ${step.message}`;
+  return `Step ${name}: ${step.message}`;
 }
 
 /** Names the failed steps of a run that completed anyway. Undefined if it has none. */
@@ -101,7 +105,8 @@ function createNameFormatter(run: FailedRun): (id: string) => string {
     const { name, displayName, templateName } = step;
     if (isExitHandler(step)) return formatExitHandler(step);
     if (name === run.name) return templateName ?? displayName;
-    if (counts.get(displayName) === 1) return displayName;
+    if (counts.get(displayName) === 1)
+      return isExitHandlerStep(step) ? formatExitHandler(step) : displayName;
     // The mask would miss a secret in an item that is cut.
     return formatNodeTitle(run.name, name, Infinity) ?? displayName;
   };

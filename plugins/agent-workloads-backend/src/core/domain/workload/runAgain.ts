@@ -133,6 +133,13 @@ export function evaluateRetry(
     : answer;
 }
 
+/** Why a run whose Workflow isn't in the cluster can't be retried. */
+export function describeMissingWorkflow({ status }: AgentWorkload): string {
+  return status?.argoWorkflow
+    ? "The run's Workflow has been deleted, so its failed steps can't be retried"
+    : 'The run never started, so it has no steps to retry';
+}
+
 /** Evaluates a request to stop `seenAttempt`. `stop` is the stop that is already in effect, if any. */
 export function evaluateStopRequest(
   workload: AgentWorkload,

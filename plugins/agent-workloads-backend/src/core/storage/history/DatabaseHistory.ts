@@ -55,6 +55,8 @@ export interface AttemptRow {
   /** False until the daily sums include this version of the record. */
   summed: boolean;
   created_at: string;
+  /** Null in old rows. */
+  started_at: string | null;
   finished_at: string | null;
   search: string;
   search_title: string | null;
@@ -337,21 +339,22 @@ export class DatabaseHistory {
   async listCompletionTimes(
     scope: Pick<RunResult, 'cluster' | 'namespace' | 'pipeline'>,
     options: { limit: number; exceptUid: string; filter?: HistoryFilter },
-  ): Promise<Array<{ createdAt: string; finishedAt: string }>> {
+  ): Promise<Array<{ startedAt: string; finishedAt: string }>> {
     // The limit comes before the filters, so that a pipeline that always fails costs no more.
     const last = this.#db(TABLE)
       .select('cluster', 'namespace', 'pipeline', 'name', 'owner', 'requester')
       .select('target', 'phase', 'standing', 'attempt')
-      .select('created_at', 'finished_at')
+      .select('created_at', 'started_at', 'finished_at')
       .where({ ...scope, newest: true })
       .whereNot({ workload_uid: options.exceptUid })
       .orderBy('created_at', 'desc')
       .orderBy('workload_uid', 'desc')
       .limit(options.limit);
     const completed = this.#db
-      .select({ createdAt: 'created_at', finishedAt: 'finished_at' })
+      .select({ startedAt: 'started_at', finishedAt: 'finished_at' })
       .from(last.as('runs'))
       .where({ phase: 'Completed', attempt: 1 })
+      .whereNotNull('started_at')
       .whereNotNull('finished_at');
     if (options.filter) applyFilter(completed, options.filter);
     return await completed;
@@ -567,6 +570,7 @@ function toAttemptRow(
     ended: record.ended,
     summed: record.isGateless ?? false,
     created_at: record.createdAt,
+    started_at: record.startedAt ?? null,
     finished_at: record.finishedAt ?? null,
     search: toStorable(
       toSearchText(listSearchTexts(record.name, record.spec).join('\n')),

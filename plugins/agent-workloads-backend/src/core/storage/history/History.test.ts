@@ -57,12 +57,17 @@ function describeHistory(open: () => Promise<History>) {
 
   it('finds completion times only among the last runs, and only those that match', async () => {
     const times = (day: number) => ({
-      createdAt: `2026-11-0${day}T12:00:00Z`,
+      startedAt: `2026-11-0${day}T12:00:00Z`,
       finishedAt: `2026-11-0${day}T12:15:00Z`,
     });
     for (const day of [1, 2, 3, 4])
       await history.upsert(
-        aRecord({ workloadUid: `w${day}`, name: `run-${day}`, ...times(day) }),
+        aRecord({
+          workloadUid: `w${day}`,
+          name: `run-${day}`,
+          createdAt: `2026-11-0${day}T09:00:00Z`,
+          ...times(day),
+        }),
       );
     const { cluster, namespace, pipeline } = aRecord();
     const filter: HistoryFilter = {

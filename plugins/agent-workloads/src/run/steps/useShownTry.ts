@@ -1,0 +1,24 @@
+import { useSearchParams } from 'react-router-dom';
+import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+
+/** The step as it was in the earlier try that the URL names. Without one, the step itself. */
+export function useShownTry(step: NodeView): NodeView {
+  const [params] = useSearchParams();
+  const earlier = step.tries
+    ?.slice(0, -1)
+    .find(({ id }) => id === params.get('try'));
+  if (!earlier) return step;
+  const { phase, startedAt, finishedAt, message, podName } = earlier;
+  return {
+    ...step,
+    phase,
+    startedAt,
+    finishedAt,
+    message,
+    pod: step.pod && podName ? { ...step.pod, name: podName } : undefined,
+    // These describe the last try.
+    blocked: undefined,
+    exitCode: undefined,
+    tries: undefined,
+  };
+}
