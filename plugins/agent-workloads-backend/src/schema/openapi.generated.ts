@@ -2517,7 +2517,7 @@ export const spec = {
             "name": "q",
             "in": "query",
             "allowReserved": true,
-            "description": "Returns only workloads whose name or objective contains this text, or that have an Argo Workflow or a pod with this name. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked.",
+            "description": "Returns only workloads that match every word: their name, objective or pipeline contains it, or they have an Argo Workflow or a pod with this name. The eighth word and all after it count as one phrase. In `name=value` and `name: value`, only the value counts. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked.",
             "schema": {
               "type": "string",
               "maxLength": 200
@@ -9524,6 +9524,14 @@ export const spec = {
             "type": "string",
             "format": "date-time",
             "description": "When that run's Workflow was created."
+          },
+          "order": {
+            "type": "string",
+            "enum": [
+              "SameSecond",
+              "Older"
+            ],
+            "description": "Absent if that run is known to be newer. `SameSecond`: both runs were created in the same second, so their order is unknown. `Older`: it is older, but was run again with the same values after this run was created."
           },
           "name": {
             "type": "string",

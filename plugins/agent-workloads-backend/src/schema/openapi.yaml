@@ -706,7 +706,7 @@ paths:
         - { name: mine, in: query, allowReserved: true, description: 'If true, returns only workloads whose latest attempt the caller started, or that the caller or one of their groups owns.', schema: { type: boolean } }
         - { name: startedByMe, in: query, allowReserved: true, description: "If true, returns only workloads whose latest attempt the caller started, and runs that they submitted in Argo, according to its labels.", schema: { type: boolean } }
         - { name: waitingForMe, in: query, allowReserved: true, description: "If true, returns only workloads with a waiting gate that the caller can decide. If false, only those with a waiting gate that the caller can't decide.", schema: { type: boolean } }
-        - { name: q, in: query, allowReserved: true, description: "Returns only workloads whose name or objective contains this text, or that have an Argo Workflow or a pod with this name. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked.", schema: { type: string, maxLength: 200 } }
+        - { name: q, in: query, allowReserved: true, description: "Returns only workloads that match every word: their name, objective or pipeline contains it, or they have an Argo Workflow or a pod with this name. The eighth word and all after it count as one phrase. In `name=value` and `name: value`, only the value counts. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked.", schema: { type: string, maxLength: 200 } }
         - { name: withParameters, in: query, allowReserved: true, description: 'If true, the workloads of connected namespaces have their `parameters`.', schema: { type: boolean } }
         - { name: sort, in: query, allowReserved: true, description: The field to sort by. A leading `-` sorts in descending order., schema: { type: string, enum: [created, -created, name, -name, owner, -owner, pipeline, -pipeline, state, -state, deadline, -deadline], default: -created } }
         - { name: cursor, in: query, allowReserved: true, description: The `nextCursor` of the previous page. Omit it to get the first page., schema: { type: string, maxLength: 1024 } }
@@ -2604,6 +2604,7 @@ components:
       properties:
         state: { type: string, enum: [Waiting, Approved, Answered, Bypassed], description: The state of the gate in that run. }
         createdAt: { type: string, format: date-time, description: When that run's Workflow was created. }
+        order: { type: string, enum: [SameSecond, Older], description: "Absent if that run is known to be newer. `SameSecond`: both runs were created in the same second, so their order is unknown. `Older`: it is older, but was run again with the same values after this run was created." }
         name: { type: string, description: 'The name of its workload, in the same namespace.' }
         uid: { type: string, description: The Kubernetes UID of its workload. }
         attempt: { type: integer, description: The number of its attempt. }

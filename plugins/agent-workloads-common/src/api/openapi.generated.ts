@@ -3262,6 +3262,11 @@ export interface components {
              * @description When that run's Workflow was created.
              */
             createdAt: string;
+            /**
+             * @description Absent if that run is known to be newer. `SameSecond`: both runs were created in the same second, so their order is unknown. `Older`: it is older, but was run again with the same values after this run was created.
+             * @enum {string}
+             */
+            order?: "SameSecond" | "Older";
             /** @description The name of its workload, in the same namespace. */
             name?: string;
             /** @description The Kubernetes UID of its workload. */
@@ -6586,7 +6591,7 @@ export interface operations {
                 startedByMe?: boolean;
                 /** @description If true, returns only workloads with a waiting gate that the caller can decide. If false, only those with a waiting gate that the caller can't decide. */
                 waitingForMe?: boolean;
-                /** @description Returns only workloads whose name or objective contains this text, or that have an Argo Workflow or a pod with this name. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked. */
+                /** @description Returns only workloads that match every word: their name, objective or pipeline contains it, or they have an Argo Workflow or a pod with this name. The eighth word and all after it count as one phrase. In `name=value` and `name: value`, only the value counts. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked. */
                 q?: string;
                 /** @description If true, the workloads of connected namespaces have their `parameters`. */
                 withParameters?: boolean;

@@ -23,7 +23,7 @@ import { useUserEntityRef } from '../shared/hooks/usePeople';
 import { hasTrigger, RunTrigger } from '../shared/components/RunTrigger';
 import { useText } from '../shared/hooks/useText';
 import type { InboxRow } from './inboxRows';
-import { NewerRunsLine } from './NewerRunsLine';
+import { NewerRunsNote } from './NewerRunsNote';
 import { PreviousAttemptsLine } from './PreviousAttemptsLine';
 import { ValueFacts } from '../list/ValueFacts';
 
@@ -120,6 +120,8 @@ export const ApprovalRow = (props: {
   const warningText = warning && (
     <span className={classes.warning}>{warning}</span>
   );
+  const newerRuns = dossier?.context?.newerRuns ?? [];
+  const newerNote = newerRuns.length > 0 && <NewerRunsNote runs={newerRuns} />;
   return (
     <ListRowFrame
       start={
@@ -168,6 +170,7 @@ export const ApprovalRow = (props: {
               <RowFacts as="span" target={workload.target} items={facts} />
             }
             details={<ValueFacts values={values} />}
+            note={newerNote}
           />
           {/* Every gate with values must be opened, so that is no news. */}
           {(problem || reason !== 'details') && <div>{warningText}</div>}
@@ -176,11 +179,13 @@ export const ApprovalRow = (props: {
         // These facts may be all that an approver reads, so they are never cut off.
         <>
           <TitleLink title={workload.objective} to={to} />
-          <RowFacts target={workload.target} items={[...facts, warningText]} />
+          <RowFacts
+            target={workload.target}
+            items={[...facts, warningText, newerNote]}
+          />
         </>
       )}
       <PreviousAttemptsLine row={row} />
-      <NewerRunsLine row={row} />
       {isApprovable && dossier && actions && (
         <ApprovableDetails dossier={dossier} actions={actions} />
       )}

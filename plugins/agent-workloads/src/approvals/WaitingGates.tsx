@@ -49,7 +49,7 @@ export const WaitingGates = (props: {
     ReadonlyMap<string, ChosenGate & Pick<InboxRow, 'dossier'>>
   >(new Map());
   const [showsKeys, setShowsKeys] = useState(false);
-  const rows = query.data ? toInboxRows(query.data, forMe) : [];
+  const rows = query.data ? toInboxRows(query.data, forMe, filters.text) : [];
   const getId = findNeededIds(query.data?.items ?? []);
   // A selection covers only what the row showed when the user made it.
   const findChosen = ({ key, dossier }: InboxRow) =>

@@ -27,6 +27,7 @@ export type InboxRow = {
 export function toInboxRows(
   { items, previews }: InboxPage,
   forMe: boolean,
+  search?: string,
 ): InboxRow[] {
   const rows = items.flatMap((workload, index) => {
     const { uid, attempt, gates, connection } = workload;
@@ -68,6 +69,7 @@ export function toInboxRows(
         )
         .map(({ values }) => values),
       row.dossier?.context?.ruleParameters,
+      search,
     ),
   }));
 }

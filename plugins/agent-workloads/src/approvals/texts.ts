@@ -15,7 +15,11 @@ export const approvalMessages = {
   emptyPageText: 'The remaining approvals are on earlier pages.',
   keysHint: 'Press ? in the list for keyboard shortcuts.',
   keys: 'j and k: move · x: select · o: open · a: go to Approve · r: go to Reject',
-  moreNewer: 'more on the gate’s page',
+  passed: { newer: 'A newer run has passed', other: 'Another run has passed' },
+  alsoWaiting: {
+    newer: 'A newer run is waiting',
+    other: 'Another run is waiting',
+  },
   yours: 'Assigned to you',
   rejectedBy: 'rejected by {{people}}, without effect',
   by: 'by {{people}}',

@@ -157,7 +157,12 @@ export const gateMessages = {
     hiddenChange: 'has another value',
   },
   newer: {
-    label: 'Newer:',
+    label: {
+      Newer: 'Newer:',
+      SameSecond: 'Launched in the same second:',
+      Older: 'Older, but run again:',
+    },
+    others: '{{number}} more',
     more: 'More',
     less: 'Less',
     state: {
@@ -176,9 +181,14 @@ export const gateMessages = {
       'A newer run has passed this gate. This one may undo its changes.',
     risk_other:
       'Newer runs have passed this gate. This one may undo their changes.',
+    sameSecondRisk:
+      'A run that was launched in the same second has passed this gate. It may be the newer one, and this one may undo its changes.',
+    olderRisk:
+      'An older run was run again, and has passed this gate. This one may undo its changes.',
     confirm: 'Continue this older run anyway',
+    confirmAny: 'Continue this run anyway',
     justPassed:
-      'A newer run has just passed this gate. Check its values, and confirm if this run should still continue.',
+      'Another run has just passed this gate. Check its values, and confirm if this run should still continue.',
   },
   next: {
     approve: 'After Approve',

@@ -1,7 +1,16 @@
+import { makeStyles } from '@material-ui/core/styles';
 import { useFilterValues } from './useFilterValues';
 import type { ListFilters, Facet } from './listFilters';
 import { useText } from '../shared/hooks/useText';
 import { ValuePicker } from '../shared/components/ValuePicker';
+
+const useStyles = makeStyles(theme => ({
+  // The two buttons of a picker leave little room for its value. On a phone, it fills the line.
+  chosen: {
+    minWidth: 280,
+    [theme.breakpoints.down('xs')]: { minWidth: '100%' },
+  },
+}));
 
 type FilterProps = {
   className?: string;
@@ -24,12 +33,13 @@ export const FacetFilters = ({
 function FacetFilter(props: FilterProps & { name: Facet }) {
   const { name, className, filters, onChange } = props;
   const t = useText();
+  const classes = useStyles();
   const { options, search, refetch } = useFilterValues(name, filters.archived);
   // With a single cluster there is nothing to choose.
   if (name === 'cluster' && !filters.cluster && options.length < 2) return null;
   return (
     <ValuePicker
-      className={className}
+      className={[className, filters[name] ? classes.chosen : ''].join(' ')}
       label={t(`list.filter.${name}`)}
       value={filters[name]}
       options={options}

@@ -9,10 +9,18 @@ export type RowLinesProps = {
   facts?: ReactNode;
   /** What tells the row from others with its title, such as its values. */
   details?: ReactNode;
+  /** Ends the second line, such as why the run failed. Only a narrow row gives it a line of its own. */
+  note?: ReactNode;
 };
 
 /** The two lines of a row. */
-export const RowLines = ({ title, to, facts, details }: RowLinesProps) => (
+export const RowLines = ({
+  title,
+  to,
+  facts,
+  details,
+  note,
+}: RowLinesProps) => (
   <>
     <div style={{ display: 'flex', alignItems: 'baseline', columnGap: 12 }}>
       <div style={{ minWidth: 0 }}>
@@ -20,6 +28,15 @@ export const RowLines = ({ title, to, facts, details }: RowLinesProps) => (
       </div>
       {details && <OneLine style={{ flex: '1 1 0' }}>{facts}</OneLine>}
     </div>
-    <OneLine>{details || facts}</OneLine>
+    <div style={{ display: 'flex', flexWrap: 'wrap', columnGap: 12 }}>
+      <OneLine style={{ flex: '1 1 200px' }}>{details || facts}</OneLine>
+      {note && (
+        <div
+          style={{ flex: '1 1 200px', minWidth: 0, maxWidth: 'max-content' }}
+        >
+          {note}
+        </div>
+      )}
+    </div>
   </>
 );

@@ -13,8 +13,9 @@ export const RunLines = (props: {
   run: WorkloadSummary;
   values?: RowValues;
   facts: readonly ReactNode[];
+  note?: ReactNode;
 }) => {
-  const { run, values, facts } = props;
+  const { run, values, facts, note } = props;
   const details = [
     isFolded(run) && <CronRuns run={run} />,
     values && values.size > 0 && <ValueFacts values={values} />,
@@ -25,6 +26,7 @@ export const RunLines = (props: {
       to={useLinks().workload(run)}
       facts={<RowFacts as="span" target={run.target} items={facts} />}
       details={details.some(Boolean) && <Facts items={details} />}
+      note={note}
     />
   );
 };

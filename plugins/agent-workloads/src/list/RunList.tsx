@@ -58,8 +58,8 @@ export const RunList = ({
                 formatLauncher(t, run),
                 getId(run),
               ]}
+              note={<RunProblem run={run} />}
             />
-            <RunProblem run={run} lines={2} />
           </ListRowFrame>
         );
       })}

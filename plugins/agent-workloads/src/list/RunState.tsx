@@ -33,13 +33,7 @@ export const RunState = ({
 );
 
 /** Why a run failed, waits or can't start. */
-export const RunProblem = ({
-  run,
-  lines,
-}: {
-  run: WorkloadSummary;
-  lines?: number;
-}) => {
+export const RunProblem = ({ run }: { run: WorkloadSummary }) => {
   if (run.wait)
     return (
       <div style={{ overflowWrap: 'anywhere', whiteSpace: 'normal' }}>
@@ -52,5 +46,5 @@ export const RunProblem = ({
   const problem = failure
     ? errorCause(failure) ?? failure
     : run.blocked ?? waiting;
-  return problem ? <TruncatedText text={problem} lines={lines} /> : null;
+  return problem ? <TruncatedText text={problem} /> : null;
 };

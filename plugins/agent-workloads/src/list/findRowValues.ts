@@ -1,18 +1,19 @@
+import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  toSearchText,
-  type WorkloadSummary,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { pickRowValues, toRowValues, type RowValues } from './rowValues';
+  findSearchedNames,
+  pickRowValues,
+  toRowValues,
+  type RowValues,
+} from './rowValues';
 
 /**
- * For each run that has parameters: those that a rule matched, one that the search found, and those that tell it from
+ * For each run that has parameters: those that a rule matched, those that the search found, and those that tell it from
  * the other runs of its pipeline. If there are none of these, the first ones.
  */
 export function findRowValues(
   runs: readonly WorkloadSummary[],
   search = '',
 ): ReadonlyMap<WorkloadSummary, RowValues> {
-  const needle = toSearchText(search.trim());
   const rows = runs.flatMap(run =>
     run.parameters?.length ? { run, values: toRowValues(run.parameters) } : [],
   );
@@ -21,12 +22,9 @@ export function findRowValues(
       const peers = rows
         .filter(other => other.run.pipeline.name === run.pipeline.name)
         .map(other => other.values);
-      const found = run.parameters?.find(
-        ({ value = '' }) => needle && toSearchText(value).includes(needle),
-      );
       const first = [
         ...(run.ruleParameters ?? []),
-        ...(found ? [found.name] : []),
+        ...findSearchedNames(values, search),
       ];
       // A list has less room than the inbox, and nobody decides from it.
       const telling = new Map(
@@ -38,7 +36,12 @@ export function findRowValues(
       );
       return [
         run,
-        pickRowValues(telling.size > 0 ? telling : values, peers, first),
+        pickRowValues(
+          telling.size > 0 ? telling : values,
+          peers,
+          first,
+          search,
+        ),
       ];
     }),
   );

@@ -1,8 +1,11 @@
-import type { GateDossier } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  toSearchText,
+  type GateDossier,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { shortenValue } from './shortenValue';
 
 const MAX_SHOWN = 4;
 const MAX_COMPARED = 64;
-const MAX_LENGTH = 41;
 const MASK = '***';
 
 /** The parameter values that a row of a list can show, by name. */
@@ -56,45 +59,58 @@ function getFixedValue({ value, source }: Parameter): string | undefined {
   return source ? undefined : value;
 }
 
-/** Shortens the values, and leaves out empty and masked ones. */
+/** Leaves out empty and masked values. */
 export function toRowValues(
   parameters: ReadonlyArray<{ name: string; value?: string }>,
 ): RowValues {
   return new Map(
     parameters
       .flatMap(({ name, value }) =>
-        value && value !== MASK ? [[name, shorten(value)] as const] : [],
+        value && value !== MASK ? [[name, value] as const] : [],
       )
       .slice(0, MAX_COMPARED),
   );
 }
 
-/** Keeps both ends, because images and URLs differ at their end. */
-function shorten(value: string): string {
-  if (value.length <= MAX_LENGTH) return value;
-  const half = (MAX_LENGTH - 1) / 2;
-  // Without its middle, a text of several lines would look like one with a stray line end.
-  const text = value.trim().includes('\n') ? value.trim() : value;
-  const ends = `${text.slice(0, half)}…${text.slice(-half)}`;
-  return ends.replace(/\p{Surrogate}/gu, '');
+/** The value in `name=value` is a word of its own. */
+function toWords(search: string): string[] {
+  return toSearchText(search).split(/[ =]/).filter(Boolean);
 }
 
-/** The few values that fit a row: those named in `first`, then the others in their original order. */
+/** For each word of a search, the name of the first value that has it. */
+export function findSearchedNames(values: RowValues, search: string): string[] {
+  return toWords(search).flatMap(
+    word =>
+      [...values].find(([, value]) =>
+        toSearchText(value).includes(word),
+      )?.[0] ?? [],
+  );
+}
+
+/**
+ * The few values that fit a row, shortened: those named in `first`, those that the search found, then the others in
+ * their original order.
+ */
 export function pickRowValues(
   values: RowValues,
   rows: readonly RowValues[],
   first: readonly string[] = [],
+  search = '',
 ): RowValues {
-  const pinned = first.flatMap(name =>
-    [...values].filter(([each]) => each === name),
+  const pinned = [...first, ...findSearchedNames(values, search)].flatMap(
+    name => [...values].filter(([each]) => each === name),
   );
   const shown = [
     ...new Set([...pinned.map(([name]) => name), ...rankNames(values, rows)]),
   ].slice(0, MAX_SHOWN);
-  return new Map([
-    ...pinned,
-    ...[...values].filter(([name]) => shown.includes(name)),
-  ]);
+  return new Map(
+    [...pinned, ...[...values].filter(([name]) => shown.includes(name))].map(
+      ([name, value]) => {
+        const others = rows.flatMap(row => row.get(name) ?? []);
+        return [name, shortenValue(value, others, toWords(search))];
+      },
+    ),
+  );
 }
 
 /** First the names that are needed to tell this row from the others, then others whose values vary, then the rest. */

@@ -117,6 +117,42 @@ it('names the newer production run at the gates of later attempts, however many 
   expect(names).not.toContain('old');
 });
 
+it('dates both runs by their first attempt with these values, and says if their order is unknown', async () => {
+  const api = await startJob({
+    connection: { approvalRules: [START_RULE] },
+    spec: VERSIONED,
+  });
+  const launch = (name: string) =>
+    api.launch(name, { env: 'production', version: name }, false);
+  const readOrders = async (job: Job, attempt: number) => {
+    const { nodeId } = job.status().gates?.at(-1) ?? {};
+    const { body } = await job.get(`/attempts/${attempt}/gates/${nodeId}`);
+    const runs: Array<{ name: string; order?: string }> =
+      body.context.newerRuns;
+    return Object.fromEntries(
+      runs.map(({ name, order = 'Newer' }) => [name, order]),
+    );
+  };
+  const first = await launch('first');
+  await api.clock.advance(5000);
+  const second = await launch('second');
+  const twin = await launch('twin');
+  for (const job of [first, second, twin]) await job.argo(() => {});
+  expect(await readOrders(twin, 1)).toEqual({ second: 'SameSecond' });
+
+  await twin.decide('reject');
+  for (const job of [first, second]) {
+    await job.decide('reject');
+    await api.clock.advance(5000);
+    const { specDigest } = (await job.get()).body.controls;
+    await job.post('/run-again', { attempt: 1, specDigest }).expect(200);
+    await job.settle();
+    await job.argo(() => {});
+  }
+  expect(await readOrders(first, 2)).toEqual({ second: 'Newer' });
+  expect(await readOrders(second, 2)).toEqual({ first: 'Older' });
+});
+
 it('says at the next gate who rejected an attempt and what has changed, even after a stop in between', async () => {
   const api = await startJob({
     connection: { approvalRules: [START_RULE] },

@@ -1,5 +1,6 @@
 import { Link } from '@backstage/core-components';
 import type { WorkloadRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { shortenValue } from '../../list/shortenValue';
 import { Facts } from '../../shared/components/Facts';
 import { MarkedValue } from '../../shared/components/MarkedValue';
 import { useLinks } from '../../shared/hooks/useLinks';
@@ -11,14 +12,14 @@ import type { NewerRun } from './newerRuns';
 export const NewerRunText = (props: {
   workload: WorkloadRef;
   run: NewerRun;
-  maxDifferences?: number;
-  /** Shows values as plain text, which can be cut off. */
-  isOneLine?: boolean;
+  /** Short values are plain text, which can be cut off. */
+  values: 'full' | 'short' | 'none';
 }) => {
   const { cluster, namespace } = props.workload;
-  const { name, uid, attempt, nodeId, workflowName, state, differences } =
+  const { name, uid, attempt, nodeId, workflowName, state, gateTitle } =
     props.run;
-  const { gateTitle } = props.run;
+  const differences =
+    props.values === 'none' ? undefined : props.run.differences;
   const t = useText();
   const links = useLinks();
   const run = name ? (
@@ -35,32 +36,30 @@ export const NewerRunText = (props: {
   ) : (
     <>{t('gate.newer.unreadable')}</>
   );
-  const show = (value: string | undefined) => {
+  const show = (value: string | undefined, other = '') => {
     if (value === undefined) return <i>{t('gate.proposal.noValue')}</i>;
-    if (!props.isOneLine || !value) return <InlineValue value={value} />;
+    if (props.values === 'full' || !value) return <InlineValue value={value} />;
     return (
       <bdi>
-        <MarkedValue value={value} />
+        <MarkedValue value={shortenValue(value, [other])} />
       </bdi>
     );
   };
-  const shown = differences?.slice(0, props.maxDifferences) ?? [];
   return (
     <Facts
       items={[
         t(`gate.newer.state.${state}`, { run }),
         gateTitle && t('gate.newer.at', { gate: <bdi>{gateTitle}</bdi> }),
         differences?.length === 0 && t('gate.newer.same'),
-        ...shown.map(({ name: parameter, value, ownValue }) => (
+        ...(differences ?? []).map(({ name: parameter, value, ownValue }) => (
           <>
             <bdi>{parameter}</bdi>:{' '}
             {t('gate.newer.difference', {
-              value: show(value),
-              own: show(ownValue),
+              value: show(value, ownValue),
+              own: show(ownValue, value),
             })}
           </>
         )),
-        shown.length < (differences?.length ?? 0) && '…',
       ]}
     />
   );

@@ -3,7 +3,7 @@ import { Notice } from '../../shared/components/Notice';
 import { useText } from '../../shared/hooks/useText';
 import type { GateReview } from '../useGateReview';
 import { hasPassed } from './newerRuns';
-import { NewerRunLine } from './NewerRunLine';
+import { NewerRunsLine } from './NewerRunsLine';
 
 const useStyles = makeStyles(theme => ({
   message: { flex: 1, minWidth: 0, padding: theme.spacing(0.75, 0) },
@@ -27,13 +27,7 @@ export const OtherRunsNotices = ({ review }: { review: GateReview }) => {
           classes={classes}
           gutterBottom
         >
-          {newerRuns.map((run, index) => (
-            <NewerRunLine
-              key={run.uid ? `${run.uid}/${run.nodeId}` : index}
-              workload={review.workload}
-              run={run}
-            />
-          ))}
+          <NewerRunsLine workload={review.workload} runs={newerRuns} />
         </Notice>
       )}
       {newerRunsIncomplete && (

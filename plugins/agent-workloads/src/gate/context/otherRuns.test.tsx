@@ -41,6 +41,42 @@ describe('a gate beside other runs', () => {
     expect(await screen.findByText('You approved.')).toBeVisible();
   });
 
+  it('folds the runs that wait, and never those that passed', async () => {
+    const newerRuns = (['Approved', 'Bypassed', 'Waiting'] as const).map(
+      (state, index) => ({
+        ...NEWER_RUN,
+        state,
+        uid: state,
+        name: `run-${index}`,
+      }),
+    );
+    const { container } = await renderGate({ context: { newerRuns } });
+    expect(container).toHaveTextContent(
+      'Newer: run-0 was approved · Newer: run-1 bypassed the gate1 more',
+    );
+    fireEvent.click(screen.getByText('1 more'));
+    expect(container).toHaveTextContent('run-2 is waiting · version: 1.1.0');
+  });
+
+  it.each([
+    ['SameSecond', 'Launched in the same second:', /It may be the newer one/],
+    ['Older', 'Older, but run again:', /^An older run was run again/],
+  ] as const)(
+    'asks for a confirmation, but calls no run newer whose order is %s',
+    async (order, label, risk) => {
+      const { container } = await renderGate({
+        context: { newerRuns: [{ ...NEWER_RUN, order }] },
+      });
+      expect(container).toHaveTextContent(`${label} ${NAMED}`);
+      expect(container).not.toHaveTextContent(/Newer|A newer run/);
+      expect(await screen.findByText(risk)).toBeVisible();
+      expect(
+        screen.getByLabelText('Continue this run anyway'),
+      ).not.toBeChecked();
+      expect(await findButton('Approve')).toBeDisabled();
+    },
+  );
+
   it('needs no confirmation for a run that only waits, and names locks and deletions', async () => {
     const { container } = await renderGate({
       context: {
@@ -90,14 +126,12 @@ describe('a gate beside other runs', () => {
       expect(container).toHaveTextContent(text);
   });
 
-  it('names the newer run in the inbox, where it can’t be approved', async () => {
+  it('warns of the newer run in the inbox, where it can’t be approved', async () => {
     await renderPages('/approvals', {
       workloads: [],
       outsideRun: anOutsideRun({ context: { newerRuns: [NEWER_RUN] } }),
     });
-    expect((await screen.findByText('Newer:')).closest('li')).toHaveTextContent(
-      NAMED,
-    );
+    await screen.findByText('A newer run has passed');
     fireEvent.click(screen.getByRole('checkbox'));
     expect(await findButton('Approve 1')).toBeDisabled();
   });

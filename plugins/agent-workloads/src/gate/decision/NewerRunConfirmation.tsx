@@ -7,10 +7,15 @@ import type { NewerRunCheck } from './useNewerRunCheck';
 /** Asks for a confirmation, because an older run can undo what a newer one did. */
 export const NewerRunConfirmation = ({ check }: { check: NewerRunCheck }) => {
   const t = useText();
-  if (check.passedCount === 0) return null;
+  const orders = check.passedRuns.map(({ order }) => order);
+  if (orders.length === 0) return null;
+  const count = orders.filter(order => !order).length;
+  const otherRisk = orders.includes('SameSecond')
+    ? t('gate.newer.sameSecondRisk')
+    : t('gate.newer.olderRisk');
   return (
     <Notice severity="warning">
-      <div>{t('gate.newer.risk', { count: check.passedCount })}</div>
+      <div>{count > 0 ? t('gate.newer.risk', { count }) : otherRisk}</div>
       <FormControlLabel
         control={
           <Checkbox
@@ -19,7 +24,7 @@ export const NewerRunConfirmation = ({ check }: { check: NewerRunCheck }) => {
             onChange={(_, checked) => check.onConfirm(checked)}
           />
         }
-        label={t('gate.newer.confirm')}
+        label={t(count > 0 ? 'gate.newer.confirm' : 'gate.newer.confirmAny')}
       />
     </Notice>
   );

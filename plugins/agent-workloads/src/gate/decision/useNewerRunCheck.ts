@@ -8,11 +8,15 @@ import type {
 import { agentWorkloadsApiRef } from '../../api';
 import type { ServerQuery } from '../../shared/hooks/useServerQuery';
 import { useText } from '../../shared/hooks/useText';
-import { listPassedRunKeys } from '../context/newerRuns';
+import {
+  hasPassed,
+  listPassedRunKeys,
+  type NewerRun,
+} from '../context/newerRuns';
 
 /** The user's confirmation that they approve although newer runs have passed the gate. */
 export interface NewerRunCheck {
-  passedCount: number;
+  passedRuns: readonly NewerRun[];
   /** Also true if there is nothing to confirm. */
   isConfirmed: boolean;
   onConfirm(checked: boolean): void;
@@ -32,7 +36,7 @@ export function useNewerRunCheck(
   const areConfirmed = (keys: readonly string[]) =>
     keys.every(key => confirmed.includes(key));
   return {
-    passedCount: passed.length,
+    passedRuns: dossier.data?.context?.newerRuns?.filter(hasPassed) ?? [],
     isConfirmed: areConfirmed(passed),
     onConfirm: checked => setConfirmed(checked ? passed : []),
     async assertConfirmed() {

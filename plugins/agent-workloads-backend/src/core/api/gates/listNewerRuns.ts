@@ -3,8 +3,9 @@ import {
   agentWorkloadReadPermission,
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { listDifferences } from '../../domain/gate/newerRuns';
+import { describeOrder, listDifferences } from '../../domain/gate/newerRuns';
 import { listRepeatedAttempts } from '../../domain/workload/previousAttempts';
+import type { AttemptRecord } from '../../storage/history/History';
 import type { ReadContext } from '../artifacts/readArtifacts';
 import {
   type GateContext,
@@ -24,14 +25,7 @@ export async function listNewerRuns(
   const live = context.liveWorkloads.find(snapshot.resource);
   const current = live?.status.argoWorkflow;
   if (!live?.kind.usesConnection || !current?.createdAt) return {};
-  // Running the same values again doesn't make them newer.
-  const archived =
-    live.attempt > 1
-      ? await context.history.listAttempts(live.seals.scope)
-      : [];
-  const earlier = listRepeatedAttempts(live, archived).flatMap(
-    ({ status }) => status.argoWorkflow ?? [],
-  );
+  const earlier = await listEarlierWorkflows(context, live, live.seals.scope);
   const search = {
     live,
     snapshot,
@@ -58,8 +52,16 @@ export async function listNewerRuns(
   const ownMask = await getAttemptMask(context, snapshot);
   const newerRuns = await Promise.all(
     found.map(async ({ record, gate: { nodeId, ...newer }, ownGateId }) => {
+      const first = (await listEarlierWorkflows(context, record, record)).at(
+        -1,
+      );
+      const order = describeOrder(
+        first?.createdAt ?? newer.createdAt,
+        search.createdAt,
+      );
       const run = {
         ...newer,
+        ...(order && { order }),
         ...(ownGateId !== gate.nodeId && {
           gateTitle: ownMask(getGateTitle(snapshot, ownGateId)),
         }),
@@ -79,4 +81,16 @@ export async function listNewerRuns(
     }),
   );
   return { newerRuns, ...incomplete };
+}
+
+/** The Workflows of a run's earlier attempts with the same values, newest first. Running those again doesn't make them newer. */
+async function listEarlierWorkflows(
+  { history }: ReadContext,
+  run: Pick<AttemptRecord, 'attempt' | 'spec'>,
+  workload: Pick<AttemptRecord, 'clusterUid' | 'workloadUid'>,
+): Promise<Array<NonNullable<AttemptRecord['status']['argoWorkflow']>>> {
+  const archived = run.attempt > 1 ? await history.listAttempts(workload) : [];
+  return listRepeatedAttempts(run, archived).flatMap(
+    ({ status }) => status.argoWorkflow ?? [],
+  );
 }

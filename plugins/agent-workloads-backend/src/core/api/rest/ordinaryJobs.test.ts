@@ -162,9 +162,24 @@ it('finds a run by its unmasked values, also after Argo has deleted the Workflow
     change();
     expect(await count('BILL')).toEqual([1, 1]);
     expect(await count('yes')).toEqual([1, 1]);
-    for (const text of ['hunter', 'Zq81', 'billing yes', 'b_lling'])
+    for (const text of ['hunter', 'Zq81', 'b_lling'])
       expect([text, await count(text)]).toEqual([text, [0, 0]]);
   }
+});
+
+it('finds a run only if every word matches, and by a value only with the permission', async () => {
+  for (const text of [
+    'backup yes',
+    'billing up nightly-1',
+    'zip=yes',
+    'database: billing · zip: yes',
+  ])
+    expect([text, await count(text)]).toEqual([text, [1, 1]]);
+  for (const text of ['restore yes', 'backup hunter', 'zip=maybe'])
+    expect([text, await count(text)]).toEqual([text, [0, 0]]);
+  await denyValues();
+  expect(await count('backup yes')).toEqual([0, 0]);
+  expect(await count('database backup')).toEqual([1, 1]);
 });
 
 it('counts a value only where a conditional permission shows it', async () => {

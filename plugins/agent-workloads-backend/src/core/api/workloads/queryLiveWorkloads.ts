@@ -7,7 +7,10 @@ import {
 import { getCurrentDeadline } from '../../domain/gate/deadlines';
 import { readKubernetesId } from '../../domain/run/kubernetesId';
 import { listSearchTexts } from '../../domain/workload/listSearchTexts';
-import { parseSearch } from '../../domain/workload/parseSearch';
+import {
+  parseSearch,
+  type SearchTerm,
+} from '../../domain/workload/parseSearch';
 import { readSearchTitle } from '../../domain/run/readSearchTitle';
 import { toKubeTimestamp } from '../../domain/time';
 import { isScheduledRunName } from '../../domain/workload/launch/scheduledNames';
@@ -220,20 +223,21 @@ function buildRowFilters(
     createdSince && (({ createdAt }) => createdAt >= createdSince),
     createdUntil && (({ createdAt }) => createdAt <= createdUntil),
     finishedSince && (snapshot => hasEndedSince(snapshot, finishedSince)),
-    q && createSearchFilter(q, context),
+    ...parseSearch(q ?? '').terms.map(term =>
+      createSearchFilter(term, context),
+    ),
   ];
   return filters.flatMap(filter => filter || []);
 }
 
 function createSearchFilter(
-  input: string,
+  { text, workflowNames, attempts }: SearchTerm,
   { caller: { values }, getSearchValues }: ViewContext,
 ): Filter {
-  const { text, workflowNames, attempts } = parseSearch(input);
   const needle = toSearchText(text);
   return snapshot => {
     const { resource, spec, attempt, workflow } = snapshot;
-    const { workflowRef } = spec.orchestration;
+    const { workflowRef, workflowTemplateRef } = spec.orchestration;
     const isNamed = workflowRef
       ? workflowNames.includes(workflowRef.name)
       : attempts.some(
@@ -241,6 +245,7 @@ function createSearchFilter(
         );
     return (
       isNamed ||
+      workflowTemplateRef.name.includes(needle) ||
       listSearchTexts(resource.name, spec).some(each =>
         toSearchText(each).includes(needle),
       ) ||

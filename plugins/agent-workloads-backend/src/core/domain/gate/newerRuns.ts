@@ -31,7 +31,7 @@ interface GateInRun {
   nodes: readonly NodeView[];
 }
 
-/** How a gate stands in another run. Undefined unless that run is newer, and passed it or waits there. */
+/** How a gate stands in another run. Undefined unless its Workflow may be newer, and passed it or waits there. */
 export function describeNewerGate(
   {
     status,
@@ -48,6 +48,16 @@ export function describeNewerGate(
   const gate = status.gates?.findLast(({ nodeId }) => ids.includes(nodeId));
   const state = STATES.find(known => known === gate?.state);
   return gate && state && { nodeId: gate.nodeId, state, createdAt };
+}
+
+/** Why another run can't be called newer, from when each first ran with its values. Undefined if it is newer. */
+export function describeOrder(
+  createdAt: string,
+  ownCreatedAt: string,
+): 'SameSecond' | 'Older' | undefined {
+  const difference = Date.parse(createdAt) - Date.parse(ownCreatedAt);
+  if (difference === 0) return 'SameSecond';
+  return difference < 0 ? 'Older' : undefined;
 }
 
 /** In a loop, the same item counts. An item that this run lacks can be another version, so its position counts instead. */

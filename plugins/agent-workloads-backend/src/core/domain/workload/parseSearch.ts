@@ -9,9 +9,19 @@ const POD_HASH = /-\d{4,10}$/;
 const ATTEMPT_NAME = /^(.+)-([1-9]\d{0,5})$/;
 /** Argo's limit, because it puts the name in a label. */
 const MAX_WORKFLOW_NAME_LENGTH = 63;
+/** A row shows a value as `name: value`. Names aren't searched. */
+const PARAMETER_NAME = /^[\w.-]+(?:=|:\s+)(?=\S)/;
+const WORD = /(?:[\w.-]+:\s+)?\S+/g;
+/** Between the values of a row. */
+const SEPARATOR = '·';
+const MAX_TERMS = 8;
 
-/** What somebody typed or pasted to find a run. */
+/** What somebody typed or pasted to find a run. A run must match every term. */
 export interface Search {
+  terms: SearchTerm[];
+}
+
+export interface SearchTerm {
   text: string;
   /** The Workflows that the text may name, itself or by one of their pods. */
   workflowNames: string[];
@@ -19,8 +29,19 @@ export interface Search {
   attempts: Array<{ name: string; attempt: number }>;
 }
 
+/** Each word is a term. To bound the work, the last term holds all the words that are left. */
 export function parseSearch(input: string): Search {
-  const text = input.trim().replace(KIND, '') || input;
+  const terms = Array.from(input.matchAll(WORD))
+    .filter(([word]) => word !== SEPARATOR)
+    .slice(0, MAX_TERMS)
+    .map(({ 0: word, index }, position) =>
+      parseTerm(position < MAX_TERMS - 1 ? word : input.slice(index).trim()),
+    );
+  return { terms };
+}
+
+function parseTerm(word: string): SearchTerm {
+  const text = word.replace(PARAMETER_NAME, '').replace(KIND, '');
   const name = toSearchText(text);
   const starts = POD_HASH.test(name)
     ? Array.from(name.matchAll(/-/g), ({ index }) => name.slice(0, index))

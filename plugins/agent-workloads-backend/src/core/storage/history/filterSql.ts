@@ -3,6 +3,7 @@ import type { Knex } from 'knex';
 import type { HistoryColumn, HistoryFilter, HistorySearch } from './records';
 import { toExternalNamePattern } from '../../domain/workload/externalRun';
 import { MIN_EPOCH_MINUTE } from '../../domain/workload/launch/scheduledNames';
+import type { SearchTerm } from '../../domain/workload/parseSearch';
 import { isStorable } from './storable';
 
 /** Database column for each column of a filter. */
@@ -74,17 +75,27 @@ export function applyFilter(
   else whereOneOf(query, filter.column, filter.values.filter(isStorable));
 }
 
-/** Derives the names of Workflows from columns that every version has written, so that it also finds old rows. */
 export function applySearch(
   query: Knex.QueryBuilder,
-  { text, attempts, workflowNames, withValues }: HistorySearch,
+  { terms, withValues }: HistorySearch,
+): void {
+  for (const term of terms) whereMatchesTerm(query, term, withValues);
+}
+
+/** Derives the names of Workflows from columns that every version has written, so that it also finds old rows. */
+function whereMatchesTerm(
+  query: Knex.QueryBuilder,
+  { text, attempts, workflowNames }: SearchTerm,
+  withValues: HistoryFilter,
 ): void {
   if (!isStorable(text)) {
     whereFalse(query);
     return;
   }
+  const pattern = `%${escapeLike(toSearchText(text))}%`;
   query.andWhere(any => {
     whereContainsText(any, text);
+    any.orWhereRaw("pipeline like ? escape '\\'", [pattern]);
     for (const { name, attempt } of attempts)
       any.orWhereRaw('(name = ? and attempt >= ?)', [name, attempt]);
     // The search text of a run that started elsewhere ends with its Workflow's name.
@@ -94,7 +105,6 @@ export function applySearch(
         `%${name}`,
       ]);
     any.orWhere(permitted => {
-      const pattern = `%${escapeLike(toSearchText(text))}%`;
       permitted.whereRaw(
         "(search_title like ? escape '\\' or search_values like ? escape '\\')",
         [pattern, pattern],

@@ -103,8 +103,8 @@ export async function startJob({
     template,
     connect,
     call,
-    launch: (name: string, parameters: Record<string, string>) =>
-      launchJob(context, { name, parameters, by: 'ada', isSeenByArgo: true }),
+    launch: (name: string, parameters: Record<string, string>, isSeen = true) =>
+      launchJob(context, { name, parameters, by: 'ada', isSeenByArgo: isSeen }),
   };
 }
 
