@@ -89,7 +89,7 @@ export const workloadMessages = {
     loopTitle: '{{name}}: {{number}} of {{total}} failed',
     runTitle: 'This run failed',
     onlyExitHandler:
-      'The run’s main steps succeeded. It failed only because its exit handler did.',
+      'The run’s work succeeded. It failed only because its exit handler did.',
     select_one: '{{count}} failed step',
     select_other: '{{count}} failed steps',
     stepsTolerated_one: '{{count}} step failed without ending the run:',

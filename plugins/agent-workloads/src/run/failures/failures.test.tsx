@@ -53,7 +53,7 @@ it('opens the step that the backend blames, and keeps another choice across tabs
     /: lint$/,
   );
 
-  expect(screen.queryByText(/main steps succeeded/)).toBeNull();
+  expect(screen.queryByText(/work succeeded/)).toBeNull();
 
   await userEvent.selectOptions(screen.getByLabelText('2 failed steps'), 'eu');
   expect(await screen.findByRole('region', { name: 'eu' })).toContainElement(
@@ -119,7 +119,7 @@ it('says that only the exit handler failed, and links the address of a missing l
   Object.assign(outsideRun.workload, { phase: 'Failed', state: 'Failed' });
   await renderPages(`${OUTSIDE_RUN}/overview`, { outsideRun });
   const card = await screen.findByRole('region', { name: 'notify failed' });
-  expect(card).toHaveTextContent('The run’s main steps succeeded');
+  expect(card).toHaveTextContent('The run’s work succeeded');
   expect(
     await within(card).findByRole('link', { name: /^https:/ }),
   ).toHaveAttribute('href', url);
