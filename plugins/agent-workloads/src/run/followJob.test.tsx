@@ -88,7 +88,7 @@ it.each(['overview', 'logs'])(
       },
     );
     await renderJob(tab);
-    await expectLog('log of copy in main');
+    expect(await screen.findByText('log of copy in main')).toBeVisible();
   },
 );
 
