@@ -18,7 +18,8 @@ const SCREENS_BY_THEME = process.env.AGENT_WORKLOADS_FEWER_VARIANTS
   ? { light: { desktop: SCREENS.desktop }, dark: { phone: SCREENS.phone } }
   : { light: SCREENS, dark: SCREENS };
 
-const LISTS = /\/api\/agent-workloads\/(workloads|schedules|cron-workflows)\?/;
+const LISTS =
+  /\/api\/agent-workloads\/(workloads|workloads\/by-entity|schedules|cron-workflows)\?/;
 
 /** Chooses a theme as the settings do. */
 async function paint(page: Page, theme: Theme): Promise<void> {

@@ -26,7 +26,9 @@ const page = PageBlueprint.make({
     noHeader: true,
     routeRef: rootRouteRef,
     loader: () =>
-      import('./AgentWorkloadsRouter').then(m => <m.AgentWorkloadsRouter />),
+      import('./lazyParts')
+        .then(m => m.loadRouter())
+        .then(Router => <Router />),
   },
 });
 

@@ -20,7 +20,7 @@ const provide = <T extends () => JSX.Element | null>(
  */
 export const EntityAgentWorkloadsCard: () => JSX.Element = provide(
   'EntityAgentWorkloadsCard',
-  () => import('./entity/EntityRunsCard').then(m => m.EntityRunsCard),
+  () => import('./lazyParts').then(m => m.loadEntityRunsCard()),
 );
 
 /**

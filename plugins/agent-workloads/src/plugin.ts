@@ -42,8 +42,7 @@ export const AgentWorkloadsPage: () => JSX.Element =
   agentWorkloadsPlugin.provide(
     createRoutableExtension({
       name: 'AgentWorkloadsPage',
-      component: () =>
-        import('./AgentWorkloadsRouter').then(m => m.AgentWorkloadsRouter),
+      component: () => import('./lazyParts').then(m => m.loadRouter()),
       mountPoint: rootRouteRef,
     }),
   );

@@ -2,7 +2,7 @@ import DoneAllIcon from '@material-ui/icons/DoneAll';
 import { withPlaceholder } from './withPlaceholder';
 
 const Icon = withPlaceholder(
-  () => import('./LiveApprovalsIcon').then(m => m.LiveApprovalsIcon),
+  () => import('../lazyParts').then(m => m.LiveApprovalsIcon),
   () => <DoneAllIcon />,
 );
 

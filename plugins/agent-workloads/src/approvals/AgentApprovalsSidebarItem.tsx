@@ -12,7 +12,7 @@ const PlainItem = () => (
 );
 
 const Item = withPlaceholder(
-  () => import('./LiveApprovalsItem').then(m => m.LiveApprovalsItem),
+  () => import('../lazyParts').then(m => m.LiveApprovalsItem),
   PlainItem,
 );
 

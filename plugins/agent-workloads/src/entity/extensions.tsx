@@ -15,7 +15,10 @@ export const entityExtensions = [
     params: {
       type: 'content',
       filter: isAgentWorkloadsAvailable,
-      loader: () => import('./EntityRunsCard').then(m => <m.EntityRunsCard />),
+      loader: () =>
+        import('../lazyParts')
+          .then(m => m.loadEntityRunsCard())
+          .then(Card => <Card />),
     },
   }),
   EntityCardBlueprint.make({
