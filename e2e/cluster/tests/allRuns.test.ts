@@ -179,6 +179,52 @@ it('keeps the failure of a run whose Workflow and pod are gone, and says that it
   expect(await log.text()).toContain('is gone');
 });
 
+it("names a step's pod with its real containers, and reads the log of each", async () => {
+  const says = (name: string) => ({
+    name,
+    image: 'agent-workloads/busybox:1',
+    command: ['sh', '-c', `echo "I am ${name}"; sleep 2`],
+  });
+  const templates = {
+    sidecars: {
+      container: says('main'),
+      initContainers: [says('prepare')],
+      sidecars: [says('proxy')],
+    },
+    'container-set': {
+      containerSet: { containers: [says('first'), says('second')] },
+    },
+  };
+  for (const [workflow, template] of Object.entries(templates)) {
+    await team.add(
+      anArgoObject('Workflow', workflow, {
+        entrypoint: 'main',
+        templates: [{ name: 'main', ...template }],
+      }),
+    );
+    const { name } = await untilShown(workflow, 'Completed');
+    const { nodes } = await petra.client.getAttempt({ ...place, name }, 1);
+    const step = nodes.find(({ type }) => type === 'Pod');
+    assert(step?.pod);
+    const real = await team.kubectl([
+      'get',
+      'pod',
+      step.pod.name,
+      '--output=jsonpath={.spec.initContainers[*].name} {.spec.containers[*].name}',
+    ]);
+    const { containers } = step.pod;
+    expect(containers.map(each => each.name).sort()).toEqual(
+      real.trim().split(' ').sort(),
+    );
+    for (const container of containers.filter(({ image }) => image)) {
+      const log = await petra.ask(
+        `/agent-workloads/workloads/${CLUSTER}/${team.name}/${name}/attempts/1/nodes/${step.id}/log?container=${container.name}`,
+      );
+      expect(await log.text()).toContain(`I am ${container.name}`);
+    }
+  }
+});
+
 it('tells the owner once about each series that fails, but not about imported runs', async () => {
   const expected = ['backup', 'short-lived'].map(
     name => `Failing: ${name} in ${team.name}`,
