@@ -56,6 +56,9 @@ export function createBackstageStubs(): BackstageServices {
         items: entityRefs.map(() => undefined),
       }),
     }),
+    discovery: partial<'discovery'>({
+      getBaseUrl: () => Promise.reject(new Error('there is no other plugin')),
+    }),
     events: { async publish() {}, async subscribe() {} },
     httpAuth: partial<'httpAuth'>({}),
     logger: SILENT_LOGGER,

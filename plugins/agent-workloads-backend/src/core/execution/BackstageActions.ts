@@ -53,10 +53,6 @@ export class BackstageActions {
     return this.#options.templates;
   }
 
-  get pluginSources(): readonly string[] {
-    return this.#options.pluginSources;
-  }
-
   /**
    * Reads the registry once, and returns a function that describes an action or explains why it can't run. That
    * function throws if the action's plugin lists no actions, because that is also how Backstage reports an unavailable

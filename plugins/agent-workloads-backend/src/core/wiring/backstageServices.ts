@@ -12,6 +12,7 @@ export const BACKSTAGE_SERVICES = {
   auditor: coreServices.auditor,
   auth: coreServices.auth,
   catalog: catalogServiceRef,
+  discovery: coreServices.discovery,
   events: eventsServiceRef,
   httpAuth: coreServices.httpAuth,
   logger: coreServices.logger,

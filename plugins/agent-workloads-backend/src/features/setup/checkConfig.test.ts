@@ -1,14 +1,4 @@
-import { checkActionSources, checkApprovalFloor } from './checkConfig';
-
-it.each([
-  [[], 'Add agent-workloads and scaffolder to backend.actions.pluginSources'],
-  [['auth', 'catalog', 'scaffolder'], 'Add agent-workloads to'],
-])('says what is missing in %j', (sources, reason) => {
-  expect(checkActionSources(sources)).toMatchObject({
-    healthy: false,
-    reason: expect.stringContaining(reason),
-  });
-});
+import { checkApprovalFloor } from './checkConfig';
 
 it('warns about a floor whose approvers the policy can skip', () => {
   expect(checkApprovalFloor({ requiredApprovals: 2 })).toMatchObject([

@@ -76,6 +76,7 @@ it('names what does not work', async () => {
         expect.stringContaining('It lacks "interactive"'),
         expect.stringContaining('group:default/gone is not in the catalog'),
         expect.stringContaining('agentWorkloads.approvals.requiredClaim'),
+        'Not checked: there is no other plugin',
         expect.stringContaining('This key is unknown'),
       ],
     ],

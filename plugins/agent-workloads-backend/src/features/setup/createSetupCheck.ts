@@ -43,14 +43,16 @@ import { checkCluster } from './checkCluster';
 import { checkPipelinePolicies } from './checkPipelinePolicies';
 import { checkPlatformDifferences } from './checkPolicyDifferences';
 import {
-  checkActionSources,
   checkApprovalFloor,
   checkOAuthClaim,
   checkSignInClaim,
+  checkSigning,
 } from './checkConfig';
 import { checkConnectedNamespaces } from './checkConnectedNamespaces';
 import { checkPatterns } from './checkPatterns';
+import { checkActionSources, checkNotifications } from './checkPlugins';
 import { checkSkippedRuns } from './checkSkippedRuns';
+import { isApprovalsOnly, readUsage, type Usage } from './readUsage';
 
 /** Many permission policies deny what they don't know. */
 const NO_PERMISSION: SetupLine = {
@@ -116,14 +118,15 @@ export function createSetupCheck(
         };
       },
     );
-    const backendChecks = deduplicate('', () => checkBackend(services));
+    const usage = readUsage(services);
+    const backendChecks = deduplicate('', () => checkBackend(services, usage));
     return {
       sections: [
         {
           name: '',
           lines: [
             ...(visible.isDenied ? [NO_PERMISSION] : []),
-            ...checkSignInClaim(person),
+            ...(usage.hasGates ? checkSignInClaim(person) : []),
             ...(await backendChecks),
             ...(credentials
               ? await checkRecoveryFlags(services.catalog, credentials)
@@ -144,7 +147,30 @@ function hasConnections({ connections, patterns }: ClusterStore): boolean {
   return connections.size > 0 || patterns.length > 0;
 }
 
-async function checkBackend(services: CoreServices): Promise<SetupLine[]> {
+async function checkBackend(
+  services: CoreServices,
+  usage: Usage,
+): Promise<SetupLine[]> {
+  const { config, discovery } = services;
+  const lines = await Promise.all([
+    usage.hasGates ? checkGates(services, usage) : [],
+    checkNotifications(discovery),
+    checkActionSources(discovery, config.pluginSources, usage),
+  ]);
+  return [
+    ...lines.flat(),
+    ...config.unknownKeys.map(key => ({
+      what: `The config has agentWorkloads.${key}`,
+      healthy: false,
+      reason: 'This key is unknown. Correct or remove it',
+    })),
+  ];
+}
+
+async function checkGates(
+  services: CoreServices,
+  { onlyConnected }: Usage,
+): Promise<SetupLine[]> {
   const { policyHealth, approverValidator, settings } = services;
   const policy = await policyHealth.read();
   // The line about the engine reports a file that can't be read.
@@ -154,10 +180,6 @@ async function checkBackend(services: CoreServices): Promise<SetupLine[]> {
   const approvers = [...settings.defaultApprovers];
   const [check] = await approverValidator.check([{ approvers }]);
   const problems = check?.problems ?? [];
-  const stores = [...services.clusters.values()];
-  const onlyConnected =
-    stores.some(hasConnections) &&
-    stores.every(({ environments }) => environments.list().length === 0);
   const noApprovers: SetupLine = onlyConnected
     ? { what: 'Each connected namespace has its own approvers', healthy: true }
     : {
@@ -194,13 +216,8 @@ async function checkBackend(services: CoreServices): Promise<SetupLine[]> {
           }),
         },
     ...checkApprovalFloor(settings.approvalFloor),
-    checkActionSources(services.execution.registry.pluginSources),
     ...checkOAuthClaim(services.approvalsConfig),
-    ...services.config.unknownKeys.map(key => ({
-      what: `The config has agentWorkloads.${key}`,
-      healthy: false,
-      reason: 'This key is unknown. Correct or remove it',
-    })),
+    checkSigning(services.config.signing !== undefined),
   ];
 }
 
@@ -323,7 +340,10 @@ async function checkEnvironments(
       ];
     });
   // Without a provisioner account, the reason is the same for all environments.
-  const unchecked = account ? [] : checkEnvironment(undefined, '', store);
+  const unchecked =
+    account || targetNamespaces.every(each => isApprovalsOnly(store, each))
+      ? []
+      : checkEnvironment(undefined, '', store);
   const more = targetNamespaces.length - MAX_ENVIRONMENTS;
   const rest = skippedCheck(
     `this page checks the first ${MAX_ENVIRONMENTS}. The page of each environment in the catalog says what it lacks`,
@@ -391,20 +411,6 @@ async function checkArtifactStore(
       ? skippedCheck('the Job that creates the bucket is still running', what)
       : unhealthy(getErrorMessage(error));
   }
-}
-
-/** An environment without a bucket is complete as long as its pipelines start no pods. */
-function isApprovalsOnly(store: ClusterStore, namespace: string): boolean {
-  const name = ENVIRONMENT_CONFIGMAP;
-  const environment = store.environments.get({ namespace, name });
-  if (!environment || environment.data?.bucket) return false;
-  const templates = store.templates
-    .list(namespace)
-    .flatMap(({ spec }) => spec.templates ?? []);
-  return (
-    templates.length > 0 &&
-    templates.every(({ dag, steps, suspend }) => dag ?? steps ?? suspend)
-  );
 }
 
 async function isNamespaceTerminating(
