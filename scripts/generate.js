@@ -283,6 +283,11 @@ function portalRights() {
       'ClusterRole',
       'agent-workloads-portal-connected',
     ),
+    readOnly: rightsIn(
+      'portal-read-only.yaml',
+      'ClusterRole',
+      'agent-workloads-portal-read-only',
+    ),
   };
   return constant('install/base/', 'PORTAL_RIGHTS', rights);
 }

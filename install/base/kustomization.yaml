@@ -9,6 +9,7 @@ resources:
   - portal.yaml
   - portal-environment.yaml
   - portal-connected.yaml
+  - portal-read-only.yaml
   - portal-retry.yaml
   - portal-object-store.yaml
   - provisioner.yaml

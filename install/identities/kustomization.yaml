@@ -35,6 +35,8 @@ replacements:
         fieldPaths: [subjects.0.name]
       - select: { kind: RoleBinding, name: agent-workloads-portal-object-store }
         fieldPaths: [subjects.0.name]
+      - select: { kind: RoleBinding, name: agent-workloads-portal-read-only }
+        fieldPaths: [subjects.0.name]
       - select: { kind: RoleBinding, name: agent-workloads-portal-retry }
         fieldPaths: [subjects.0.name]
       # The admission policies name the account in a CEL expression. `delimiter` and `index` replace the first quoted

@@ -194,11 +194,19 @@ export interface Config {
        */
       owner: string;
       /**
-       * The entity refs of up to 16 users and groups who can approve or reject the namespace's
-       * runs. If `agentWorkloads.approvalFloor` names approvers, entries that aren't among them are
-       * ignored. If none is left, the floor's approvers decide instead.
+       * If true, Backstage shows all runs of the namespace and notifies their owner, but never
+       * creates or changes a Workflow there. Nothing can be launched, approved or stopped, and a
+       * `suspend` step is a plain pause. It can't be combined with `templates` or `approvalRules`.
+       * Default: false.
        */
-      approvers: string[];
+      readOnly?: boolean;
+      /**
+       * The entity refs of up to 16 users and groups who can approve or reject the namespace's
+       * runs. Required, unless the connection is read-only. If `agentWorkloads.approvalFloor` names
+       * approvers, entries that aren't among them are ignored. If none is left, the floor's
+       * approvers decide instead.
+       */
+      approvers?: string[];
       /**
        * How many different people must approve at each gate in this namespace, from 1 to 10. A
        * higher number in `agentWorkloads.approvalFloor` takes precedence. Runs started outside

@@ -26,6 +26,7 @@ export function writeFiles(): void {
     'argo-namespaces.yaml',
     'connected-namespace.yaml',
     'connected-patterns.yaml',
+    'connected-read-only.yaml',
     'connected-retry.yaml',
   ])
     copyFileSync(`install/${name}`, `${FOLDER}/${name}`);

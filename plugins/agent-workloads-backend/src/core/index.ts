@@ -689,3 +689,4 @@ export {
 export type { PatternStatus } from './kube/patterns/PatternStatus';
 export { summarizeRunWait } from './api/workloads/showRunWait';
 export { KUBERNETES_ID_LABEL } from './domain/run/kubernetesId';
+export { describeReadOnly } from './domain/pipeline/connected/readOnly';

@@ -8218,7 +8218,7 @@ export const spec = {
               "Queued",
               "Paused"
             ],
-            "description": "`Queued` if the run waits for its turn, and none of its steps is running. `Paused` if somebody suspended the Workflow in Argo."
+            "description": "`Queued` if the run waits for its turn, and none of its steps is running. `Paused` if somebody suspended the Workflow in Argo, or if it waits only at `suspend` steps that are no gates and have no duration."
           },
           "reason": {
             "type": "string",

@@ -2230,7 +2230,7 @@ components:
       description: "Present while Argo holds a run back. The UI then shows this `state` instead of the run's own. Absent while the run waits at a gate."
       required: [state]
       properties:
-        state: { type: string, enum: [Queued, Paused], description: "`Queued` if the run waits for its turn, and none of its steps is running. `Paused` if somebody suspended the Workflow in Argo." }
+        state: { type: string, enum: [Queued, Paused], description: "`Queued` if the run waits for its turn, and none of its steps is running. `Paused` if somebody suspended the Workflow in Argo, or if it waits only at `suspend` steps that are no gates and have no duration." }
         reason: { type: string, enum: [Lock, Parallelism], description: "What a queued run waits for: a mutex or semaphore, or Argo's limit on the Workflows that run at once, in total or in a namespace." }
         lock: { type: string, description: "The name of the mutex or semaphore. In a connected namespace, only with the permission `agentworkload.artifact.read`." }
         holders:

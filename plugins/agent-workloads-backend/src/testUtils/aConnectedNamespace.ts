@@ -16,3 +16,12 @@ export function aConnectedNamespace(
     ...overrides,
   };
 }
+
+/** What the config makes of `readOnly: true`. */
+export const READ_ONLY: Partial<Connection> = {
+  readOnly: true,
+  showAllRuns: true,
+  approvers: [],
+  approvalRules: [],
+  templates: [],
+};

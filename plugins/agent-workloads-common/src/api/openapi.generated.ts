@@ -2725,7 +2725,7 @@ export interface components {
         /** @description Present while Argo holds a run back. The UI then shows this `state` instead of the run's own. Absent while the run waits at a gate. */
         RunWait: {
             /**
-             * @description `Queued` if the run waits for its turn, and none of its steps is running. `Paused` if somebody suspended the Workflow in Argo.
+             * @description `Queued` if the run waits for its turn, and none of its steps is running. `Paused` if somebody suspended the Workflow in Argo, or if it waits only at `suspend` steps that are no gates and have no duration.
              * @enum {string}
              */
             state: "Queued" | "Paused";

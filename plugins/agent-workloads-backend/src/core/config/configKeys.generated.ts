@@ -48,6 +48,7 @@ export const CONFIG_KEYS = {
     "label": {},
     "cluster": {},
     "owner": {},
+    "readOnly": {},
     "approvers": {},
     "requiredApprovals": {},
     "approvalRules": {

@@ -29,6 +29,15 @@ it('allows no template, parameter or neighboring folder that is not listed', () 
   ]);
 });
 
+it('gives a read-only connection all runs and no approvers', () => {
+  const entries = [
+    { readOnly: true },
+    { readOnly: true, namespace: 'jobs', approvers: undefined },
+  ];
+  const expected = { readOnly: true, showAllRuns: true, approvers: [] };
+  expect(read(entries)).toMatchObject([expected, expected]);
+});
+
 it.each([
   [
     [{ approvers: ['risk'] }],
@@ -45,6 +54,24 @@ it.each([
     [{ templates: [{ name: 'deploy', launchers: [] }] }],
     undefined,
     'launchers must name at least one',
+  ],
+  [[{ approvers: undefined }], undefined, '[0].approvers must be a list'],
+  [
+    [{ readOnly: true, templates: ['deploy'] }],
+    undefined,
+    "[0].templates can't be set beside readOnly",
+  ],
+  [
+    [
+      {
+        readOnly: 'true',
+        approvalRules: [
+          { name: 'all', match: { step: '*' }, approvers: ['{owner}'] },
+        ],
+      },
+    ],
+    undefined,
+    "[0].approvalRules can't be set beside readOnly",
   ],
   [[{}, {}], undefined, '[1].namespace is connected twice'],
   [[{}], ['prod', 'test'], '[0].cluster must be one of prod, test'],

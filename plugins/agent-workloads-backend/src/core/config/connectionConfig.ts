@@ -139,8 +139,7 @@ const approvalRuleSchema = strict({
       "can't have a step, because the rule has beforeStart. Write a second rule for that step",
   });
 
-/** An entry of `connectedNamespaces`. */
-export const connectionSchema = strict({
+const entrySchema = strict({
   namespace: text.refine(
     name => DNS_LABEL.test(name) || NAMESPACE_PATTERN.test(name),
     'must be the name of a namespace, or a pattern such as jobs-*',
@@ -153,7 +152,8 @@ export const connectionSchema = strict({
     .optional(),
   cluster: text.optional(),
   owner: entityRef,
-  approvers: approverList(16),
+  readOnly: flag.unwrap().optional(),
+  approvers: approverList(16).optional(),
   requiredApprovals,
   approvalRules: z
     .array(approvalRuleSchema, 'must be a list of rules')
@@ -167,7 +167,7 @@ export const connectionSchema = strict({
   templates: z.array(templateSchema).default([]),
   timedGates: z.array(text).default([]),
   excludedSteps: z.array(text).default([]),
-  showAllRuns: flag.optional(),
+  showAllRuns: flag.unwrap().optional(),
   catalogEntities: flag.unwrap().optional(),
   excludedRuns: z
     .array(
@@ -189,5 +189,41 @@ export const connectionSchema = strict({
   instanceID: text.optional(),
   argoUrl: httpUrl.transform(url => url.replace(/\/+$/, '')).optional(),
 });
+
+function checkReadOnly(
+  entry: z.infer<typeof entrySchema>,
+  { addIssue }: z.RefinementCtx,
+): void {
+  const report = (key: keyof typeof entry, message: string) =>
+    addIssue({ code: 'custom', path: [key], message });
+  if (!entry.readOnly) {
+    if (!entry.approvers)
+      report(
+        'approvers',
+        'must be a list of users and groups. To only show the runs, set readOnly: true instead',
+      );
+    return;
+  }
+  for (const key of ['templates', 'approvalRules'] as const)
+    if (entry[key].length > 0)
+      report(
+        key,
+        "can't be set beside readOnly, because a read-only connection has no launches and no gates. Remove one of them",
+      );
+  if (entry.showAllRuns === false)
+    report(
+      'showAllRuns',
+      "can't be false beside readOnly, because nothing would be shown. Remove it",
+    );
+}
+
+/** An entry of `connectedNamespaces`. */
+export const connectionSchema = entrySchema
+  .superRefine(checkReadOnly)
+  .transform(({ approvers = [], ...entry }) =>
+    entry.readOnly
+      ? { ...entry, approvers: [], showAllRuns: true }
+      : { ...entry, approvers },
+  );
 
 export type ConnectionEntry = z.infer<typeof connectionSchema>;

@@ -9,7 +9,10 @@ import { mockServices } from '@backstage/backend-test-utils';
 import { systemClock } from '../runtime/Clock';
 import { retryOnConflict } from '../runtime/retryOnConflict';
 import { aDecision, aGate, aWorkflow, aWorkload } from '../../testUtils';
-import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
+import {
+  aConnectedNamespace,
+  READ_ONLY,
+} from '../../testUtils/aConnectedNamespace';
 import { getClusterTemplates } from './templates';
 import { connectCluster, type ConnectOptions } from './connectCluster';
 import { until } from '../../testUtils/until';
@@ -594,4 +597,23 @@ it("checks a pattern's namespace again after a 403, and holds up no other", asyn
   } finally {
     await close();
   }
+});
+
+it('sends no write to the Workflows or pods of a read-only connection, whatever its role allows', async () => {
+  const { store, seen, close } = await anApi(() => [200, {}], {
+    connections: [aConnectedNamespace(READ_ONLY)],
+  });
+  const metadata = { namespace: 'demo', name: 'run', uid: 'run' };
+  const workflow = { metadata } as never;
+  for (const write of [
+    () => store.createWorkflow(workflow),
+    () => store.replaceWorkflow(workflow),
+    () => store.patchWorkflow(metadata, []),
+    () => store.setFinalizers('Workflow', workflow, []),
+    () => store.deleteWorkflow(metadata, 'run'),
+    () => store.deletePod(metadata, 'run'),
+  ])
+    await expect(write()).rejects.toThrow('connected read-only');
+  expect(seen).toEqual([]);
+  await close();
 });

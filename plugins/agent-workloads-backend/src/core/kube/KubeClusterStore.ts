@@ -5,7 +5,7 @@ import type {
   GateDecision,
   ObjectMeta,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { ConflictError } from '@backstage/errors';
+import { ConflictError, NotAllowedError } from '@backstage/errors';
 import type { KubeEvent } from '../domain/argo/pods/KubeEvent';
 import type { CronWorkflow } from '../domain/argo/cronWorkflow';
 import { isRecord } from '../domain/isRecord';
@@ -60,6 +60,7 @@ import type { PatternStatus } from './patterns/PatternStatus';
 import type { ConnectionPattern } from '../domain/pipeline/connected/patterns';
 import { evictRecordedWorkflows } from './evictRecordedWorkflows';
 import { listFinishedWorkflows } from './listFinishedWorkflows';
+import { describeReadOnly } from '../domain/pipeline/connected/readOnly';
 
 export interface ClusterStoreOptions extends ClusterWatchesOptions {
   name: string;
@@ -317,7 +318,8 @@ export class KubeClusterStore {
     return reviewAccess(this.#http, { ...right, namespace });
   }
 
-  deletePod(ref: ObjectRef, uid: string): Promise<void> {
+  async deletePod(ref: ObjectRef, uid: string): Promise<void> {
+    this.#assertWritable(ref);
     return this.#api.remove(KINDS.pods, ref, uid);
   }
 
@@ -359,10 +361,10 @@ export class KubeClusterStore {
   }
 
   /** ConflictError if the name exists. */
-  createWorkflow(manifest: object): Promise<Workflow> {
-    return this.#api.create(KINDS.workflows, manifest as Workflow, {
-      noRetry: true,
-    });
+  async createWorkflow(manifest: object): Promise<Workflow> {
+    const workflow = manifest as Workflow;
+    this.#assertWritable(workflow.metadata);
+    return this.#api.create(KINDS.workflows, workflow, { noRetry: true });
   }
 
   /** Replaces the status if the resourceVersion is still that of `observed`. */
@@ -393,6 +395,7 @@ export class KubeClusterStore {
     ref: ObjectRef,
     patch: readonly object[],
   ): Promise<Workflow> {
+    this.#assertWritable(ref);
     try {
       return await this.#http.request<Workflow>({
         method: 'PATCH',
@@ -409,10 +412,11 @@ export class KubeClusterStore {
   }
 
   /** Replaces a Workflow if its resourceVersion is still that of `workflow`. */
-  replaceWorkflow(
+  async replaceWorkflow(
     workflow: Workflow,
     options?: { dryRun: boolean },
   ): Promise<Workflow> {
+    this.#assertWritable(workflow.metadata);
     return this.#api.replace(KINDS.workflows, workflow, undefined, {
       ...options,
       noRetry: !options?.dryRun,
@@ -424,6 +428,7 @@ export class KubeClusterStore {
     observed: { metadata: ObjectMeta },
     finalizers: readonly string[],
   ): Promise<void> {
+    if (kind === 'Workflow') this.#assertWritable(observed.metadata);
     const { uid, resourceVersion } = observed.metadata;
     const info = kind === 'Workflow' ? KINDS.workflows : KINDS.workloads;
     const patch = { metadata: { uid, resourceVersion, finalizers } };
@@ -446,11 +451,12 @@ export class KubeClusterStore {
   }
 
   /** By default, the Workflow stays until its pods are gone. */
-  deleteWorkflow(
+  async deleteWorkflow(
     ref: ObjectRef,
     uid: string,
     propagation: 'Background' | 'Foreground' = 'Foreground',
   ): Promise<void> {
+    this.#assertWritable(ref);
     return this.#api.remove(KINDS.workflows, ref, uid, propagation);
   }
 
@@ -460,6 +466,12 @@ export class KubeClusterStore {
     event: NewEvent,
   ): void {
     this.#events.record(about, event);
+  }
+
+  /** The backend's account may still have the role of a writable connection. */
+  #assertWritable({ namespace }: Pick<ObjectRef, 'namespace'>): void {
+    const refusal = describeReadOnly(this.connections.get(namespace), 'write');
+    if (refusal) throw new NotAllowedError(refusal);
   }
 
   /** Adds nodes to the runs that the API server shows without them. */

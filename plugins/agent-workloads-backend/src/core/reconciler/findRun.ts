@@ -146,6 +146,7 @@ export function readRun(
   const { name, uid: workloadUid } = workload.metadata;
   return readWorkflow(workflow, {
     ...context,
+    gates: workload.status?.gates,
     template: template?.spec,
     prefix: runPrefix(getRunScope(workload), workflow.metadata.uid),
     request: getRequestKey({ name, workloadUid, spec: workload.spec }),

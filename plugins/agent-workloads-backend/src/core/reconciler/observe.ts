@@ -219,8 +219,11 @@ export async function observe(
     gates: kind.enforcesLimits
       ? gates
       : selectTrackedGates(
-          // A disconnected namespace has no approvers, so no further gate opens.
-          gates.filter(({ state }) => connection || state !== 'opening'),
+          // A disconnected or read-only namespace has no approvers, so no further gate opens.
+          gates.filter(
+            ({ state }) =>
+              (connection && !connection.readOnly) || state !== 'opening',
+          ),
           (node, open) =>
             computeGateTerms(
               {

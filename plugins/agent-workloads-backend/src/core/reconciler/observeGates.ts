@@ -28,6 +28,7 @@ import { getErrorMessage } from '../domain/text';
 import { isInExitHandler } from '../domain/argo/nodes/locateNode';
 import { describeConnectionChange } from '../domain/run/runKind';
 import { askAgainIfChanged } from './askAgainIfChanged';
+import { describeReadOnly } from '../domain/pipeline/connected/readOnly';
 
 const STOPPED_IN_BACKSTAGE: EvidenceCheck = {
   kind: 'invalid',
@@ -138,7 +139,9 @@ async function compareEvidence(
 ): Promise<EvidenceCheck> {
   const { record, pipelineChanged } = gate;
   const { kind, connection, settings } = context.observed;
-  const change = describeConnectionChange(context.observed);
+  const change =
+    describeConnectionChange(context.observed) ??
+    describeReadOnly(connection, 'decide');
   // An invalid proposal can end its gate, so an agent's run waits as it does for S3.
   if (change)
     return {

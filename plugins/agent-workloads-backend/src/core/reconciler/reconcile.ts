@@ -241,6 +241,7 @@ async function releaseOrphans(
   { store }: ReconcilerPorts,
   key: ObjectRef,
 ): Promise<void> {
+  if (store.connections.get(key.namespace)?.readOnly) return;
   const uid = store.workloads.get(key)?.metadata.uid;
   const orphans = listByLabel(store.workflows, {
     namespace: key.namespace,

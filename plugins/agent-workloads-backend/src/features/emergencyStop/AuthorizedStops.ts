@@ -21,6 +21,7 @@ import {
   assertPerson,
   canonicalJson,
   CONTENT_PERMISSIONS,
+  describeReadOnly,
   getClusterOrThrow,
   getClusterTemplates,
   isReachable,
@@ -245,6 +246,8 @@ export class AuthorizedStops {
   }: StoredStop['scope']): void {
     if (!cluster) return;
     const store = getClusterOrThrow(this.#options.clusters, cluster);
+    const readOnly = describeReadOnly(store.connections.get(namespace), 'stop');
+    if (readOnly) throw new InputError(readOnly);
     if (!isReachable(store) || !store.workloads.synced) return;
     if (store.findPattern(namespace) && !store.patternsSynced) return;
     if (store.findPattern(namespace) && !store.watches(namespace))

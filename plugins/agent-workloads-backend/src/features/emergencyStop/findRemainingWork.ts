@@ -6,6 +6,7 @@ import { ForwardedError } from '@backstage/errors';
 import {
   type CoreServices,
   covers,
+  describeReadOnly,
   getErrorMessage,
   isExternalRun,
   isReachable,
@@ -72,7 +73,7 @@ export async function findRemainingWork(
     ...unreadableNamespaces,
     ...disconnected,
   ];
-  const notStopped = [...unknown, ...actions];
+  const notStopped = [...unknown, ...listReadOnlyRuns(workloads), ...actions];
   const areAllPodsKnown = unknown.length === 0;
   return {
     isDraining:
@@ -120,6 +121,20 @@ export async function listRunningActions(
           message: `The scaffolder task for ${action} is still running. Cancel it on its page`,
         }
       : { resource, message: `The action ${action} had already started` };
+  });
+}
+
+/** The runs that were launched before their connection became read-only. */
+function listReadOnlyRuns(workloads: readonly LiveWorkload[]): NotStopped[] {
+  return workloads.filter(hasActiveRun).flatMap(({ store, resource }) => {
+    const connection = store.connections.get(resource.namespace);
+    const reason = describeReadOnly(connection, 'stop');
+    return reason
+      ? {
+          resource,
+          message: `The workload ${resource.name} continues. ${reason}`,
+        }
+      : [];
   });
 }
 

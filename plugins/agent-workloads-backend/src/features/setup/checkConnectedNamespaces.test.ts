@@ -1,7 +1,10 @@
 import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Connection } from '../../core';
 import { aTemplate, InMemoryClusterStore } from '../../testUtils';
-import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
+import {
+  aConnectedNamespace,
+  READ_ONLY,
+} from '../../testUtils/aConnectedNamespace';
 import { createTestBackend } from '../../testUtils/createTestBackend';
 import { createSetupCheck } from './createSetupCheck';
 
@@ -61,6 +64,18 @@ it('asks for nothing that only an environment needs', async () => {
     what: 'The namespace demo is connected',
     healthy: true,
   });
+});
+
+it('asks a read-only connection for no approvers or write access, and warns if it has that', async () => {
+  const listFindings = async (denied: RegExp) =>
+    (await aSetup(READ_ONLY, denied).check()).filter(
+      line => !line.healthy || line.warning,
+    );
+  const writes = /"(create|update|patch|delete)","group":"argoproj/;
+  expect(await listFindings(writes)).toEqual([]);
+  expect(await listFindings(/"delete","group":"argoproj/)).toMatchObject([
+    { warning: true, reason: expect.stringContaining('create, update, patch') },
+  ]);
 });
 
 it("only warns of an older role that can't read CronWorkflows, and only with showAllRuns", async () => {

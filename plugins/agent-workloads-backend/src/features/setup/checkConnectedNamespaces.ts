@@ -16,6 +16,7 @@ import { checkLaunchers } from './checkLaunchers';
 import { checkListedTemplates } from './checkListedTemplates';
 import { checkApprovalRules } from './checkApprovalRules';
 import { checkConnectedRbac } from './checkRbac';
+import { checkLeftovers, checkWriteAccess } from './checkReadOnly';
 import { checkRetryRole } from './checkRetryRole';
 import { checkRollbacks } from './checkRollbacks';
 import { checkStartLocks } from './checkStartLocks';
@@ -69,7 +70,7 @@ export async function checkConnectedNamespaces(
 }
 
 async function checkConnection(context: Context): Promise<SetupLine[]> {
-  const { namespace } = context.connection;
+  const { namespace, readOnly } = context.connection;
   const run = (what: string, check: Promise<SetupLine[]>) =>
     check.catch(error => [skippedCheck(getErrorMessage(error), what)]);
   const results = await Promise.all([
@@ -83,6 +84,8 @@ async function checkConnection(context: Context): Promise<SetupLine[]> {
     run('Rollbacks', checkRollbacks(context)),
     run('Locks', checkStartLocks(context)),
     run('Retries', checkRetryRole(context)),
+    run('Permissions', checkWriteAccess(context)),
+    checkLeftovers(context.store, context.connection),
     checkCronWorkflows(context.store, context.connection),
   ]);
   const findings = results
@@ -90,7 +93,12 @@ async function checkConnection(context: Context): Promise<SetupLine[]> {
     .map(line => ({ ...line, what: `${namespace}: ${line.what}` }));
   return findings.every(({ healthy }) => healthy)
     ? [
-        { what: `The namespace ${namespace} is connected`, healthy: true },
+        {
+          what: `The namespace ${namespace} is connected${
+            readOnly ? ' read-only' : ''
+          }`,
+          healthy: true,
+        },
         ...findings,
       ]
     : findings;
@@ -123,11 +131,7 @@ async function checkPermissions({
   user,
   connection,
 }: Context): Promise<SetupLine[]> {
-  const problems = await checkConnectedRbac(
-    apiFetch,
-    user,
-    connection.namespace,
-  );
+  const problems = await checkConnectedRbac(apiFetch, user, connection);
   return problems.map(({ what, cure }) => failure('Permissions', what, cure));
 }
 
@@ -135,6 +139,7 @@ export async function checkApprovers({
   services: { settings, approverValidator },
   connection,
 }: Pick<Context, 'services' | 'connection'>): Promise<SetupLine[]> {
+  if (connection.readOnly) return [];
   const terms = computeConnectionTerms(connection, settings, '');
   const [launched, outside] = await approverValidator.check([
     terms,

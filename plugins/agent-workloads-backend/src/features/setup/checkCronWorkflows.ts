@@ -1,14 +1,17 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ClusterStore, Connection } from '../../core';
+import { getConnectionRole } from './checkRbac';
 
 /** Everything else works without CronWorkflows, so an older role only gets a warning. */
 export function checkCronWorkflows(
   { cronWorkflows }: ClusterStore,
-  { namespace, pattern, showAllRuns }: Connection,
+  { namespace, pattern, showAllRuns, readOnly }: Connection,
 ): SetupLine[] {
   const problem = showAllRuns && cronWorkflows.getNamespaceProblem(namespace);
   if (!problem || problem === 'not listed yet') return [];
-  const role = `agent-workloads-portal-${pattern ? 'patterns' : 'connected'}`;
+  const role = pattern
+    ? 'agent-workloads-portal-patterns'
+    : getConnectionRole({ readOnly });
   const isRefused = problem.includes("isn't allowed");
   return [
     {

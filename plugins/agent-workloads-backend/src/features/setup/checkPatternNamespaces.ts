@@ -10,9 +10,9 @@ import {
   readNamespaceOwner,
 } from '../../core';
 import { CREATING_LABEL } from '../provisioning';
-import { formatSubjectFlag } from './checkRbac';
+import { formatFinalizerRemoval } from './checkReadOnly';
+import { formatSubjectFlag, getConnectionRole } from './checkRbac';
 
-const ROLE = 'agent-workloads-portal-connected';
 /** Each kind of mistake gets this many lines, and one more that names the rest. */
 const MAX_LINES = 10;
 const MAX_NAMES = 100;
@@ -47,7 +47,7 @@ export function checkPatternNamespaces(
     ),
     ...report(
       status.unbound.filter(name => !leaving.has(name)),
-      name => describeUnbound(name, user),
+      name => describeUnbound(store, name, user),
     ),
     ...report(status.environments, name => describeEnvironment(store, name)),
     ...report(
@@ -105,13 +105,18 @@ function describeUnfinished(): SetupLine {
   };
 }
 
-function describeUnbound(name: string, user: string): SetupLine {
+function describeUnbound(
+  store: ClusterStore,
+  name: string,
+  user: string,
+): SetupLine {
+  const role = getConnectionRole(store.findPattern(name));
   return {
     what: 'RoleBinding',
     healthy: false,
-    reason: `The namespace has its pattern's label, but ${user} has no permissions there, so nothing is launched, recorded or approved. Bind the ClusterRole ${ROLE}, or remove the label. The backend keeps checking`,
+    reason: `The namespace has its pattern's label, but ${user} has no permissions there, so nothing is launched, recorded or approved. Bind the ClusterRole ${role}, or remove the label. The backend keeps checking`,
     cure: [
-      `kubectl -n ${name} create rolebinding ${ROLE} --clusterrole=${ROLE} ${formatSubjectFlag(
+      `kubectl -n ${name} create rolebinding ${role} --clusterrole=${role} ${formatSubjectFlag(
         user,
       )}`,
     ],
@@ -136,7 +141,7 @@ function describeHanging(name: string): SetupLine {
     healthy: false,
     reason: `The namespace is being deleted, but some of its runs still have the finalizer ${ARCHIVE_FINALIZER}. If this lasts, remove it`,
     cure: [
-      `kubectl get agentworkloads,workflows.argoproj.io -n ${name} -o json | jq --arg name ${ARCHIVE_FINALIZER} '.items[] | select(.metadata.finalizers | index($name)) | .metadata.finalizers -= [$name]' | kubectl replace -f -`,
+      formatFinalizerRemoval(name, 'agentworkloads,workflows.argoproj.io'),
     ],
   };
 }

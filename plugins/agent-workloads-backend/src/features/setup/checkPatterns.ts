@@ -22,6 +22,7 @@ import { checkListedTemplates } from './checkListedTemplates';
 import { checkPatternNamespaces } from './checkPatternNamespaces';
 import { checkRollbacks } from './checkRollbacks';
 import { checkStartLocks } from './checkStartLocks';
+import { checkPatternLeftovers } from './checkReadOnly';
 
 /** The newest namespaces are those that somebody is setting up. */
 const MAX_NAMESPACES = 20;
@@ -100,6 +101,7 @@ async function checkPattern(
     summary,
     ...(count > MAX_NAMESPACES ? [unchecked] : []),
     ...checkPrefix(pattern),
+    ...checkPatternLeftovers(store, connected),
     ...mergeFindings(name, findings.flat()),
   ];
 }

@@ -1,5 +1,5 @@
 import { PORTAL_RIGHTS } from './rights.generated';
-import type { ApiServerFetch, SetupProblem } from '../../core';
+import type { ApiServerFetch, Connection, SetupProblem } from '../../core';
 
 const SYSTEM_NAMESPACE = 'agent-workloads-system';
 
@@ -24,20 +24,23 @@ async function findMissingPermissions(
   namespace: string,
 ): Promise<ResourceAttributes[]> {
   const answers = await Promise.all(
-    permissions.map(permission =>
-      apiFetch(
-        'POST',
-        '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
-        {
-          spec: { resourceAttributes: { namespace, ...permission } },
-        },
-      ),
-    ),
+    permissions.map(each => reviewPermission(apiFetch, namespace, each)),
   );
-  // The embedded cluster does not implement access reviews, and allows the backend everything.
-  return permissions.filter(
-    (_, index) => answers[index]?.body?.status?.allowed === false,
+  return permissions.filter((_, index) => answers[index] === false);
+}
+
+/** Undefined for the embedded cluster, which does not implement access reviews, and allows the backend everything. */
+async function reviewPermission(
+  apiFetch: ApiServerFetch,
+  namespace: string,
+  permission: Partial<ResourceAttributes>,
+): Promise<boolean | undefined> {
+  const { body } = await apiFetch(
+    'POST',
+    '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
+    { spec: { resourceAttributes: { namespace, ...permission } } },
   );
+  return body?.status?.allowed;
 }
 
 /** All namespaces if the account has cluster-wide permissions, otherwise the namespace of the context. */
@@ -121,15 +124,16 @@ export async function checkRbac(options: {
 export async function checkConnectedRbac(
   apiFetch: ApiServerFetch,
   user: string,
-  namespace: string,
+  connection: Connection,
 ): Promise<SetupProblem[]> {
+  const { namespace, readOnly } = connection;
   // Only showAllRuns needs CronWorkflows, and they have a check of their own.
-  const rights = PORTAL_RIGHTS.connected.filter(
+  const rights = PORTAL_RIGHTS[readOnly ? 'readOnly' : 'connected'].filter(
     ({ resource }) => resource !== 'cronworkflows',
   );
   const missing = await findMissingPermissions(apiFetch, rights, namespace);
   if (missing.length === 0) return [];
-  const role = 'agent-workloads-portal-connected';
+  const role = getConnectionRole(connection);
   const lacks =
     missing.length === rights.length
       ? 'has no permissions there'
@@ -145,6 +149,30 @@ export async function checkConnectedRbac(
       ],
     },
   ];
+}
+
+export function getConnectionRole({
+  readOnly,
+}: Pick<Connection, 'readOnly'> = {}): string {
+  return `agent-workloads-portal-${readOnly ? 'read-only' : 'connected'}`;
+}
+
+/** What the account can do to a namespace's Workflows besides reading them. */
+export async function listWorkflowWrites(
+  apiFetch: ApiServerFetch,
+  namespace: string,
+): Promise<string[]> {
+  const verbs = ['create', 'update', 'patch', 'delete'];
+  const answers = await Promise.all(
+    verbs.map(verb =>
+      reviewPermission(apiFetch, namespace, {
+        verb,
+        group: 'argoproj.io',
+        resource: 'workflows',
+      }),
+    ),
+  );
+  return verbs.filter((_, index) => answers[index] === true);
 }
 
 function isOptional({ resource, subresource }: ResourceAttributes) {

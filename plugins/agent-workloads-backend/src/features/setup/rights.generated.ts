@@ -533,5 +533,189 @@ export const PORTAL_RIGHTS = {
       "subresource": "",
       "name": ""
     }
+  ],
+  "readOnly": [
+    {
+      "verb": "get",
+      "group": "agent-workloads.io",
+      "resource": "agentworkloads",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "list",
+      "group": "agent-workloads.io",
+      "resource": "agentworkloads",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "watch",
+      "group": "agent-workloads.io",
+      "resource": "agentworkloads",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "create",
+      "group": "agent-workloads.io",
+      "resource": "agentworkloads",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "patch",
+      "group": "agent-workloads.io",
+      "resource": "agentworkloads",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "delete",
+      "group": "agent-workloads.io",
+      "resource": "agentworkloads",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "get",
+      "group": "agent-workloads.io",
+      "resource": "agentworkloadschedules",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "list",
+      "group": "agent-workloads.io",
+      "resource": "agentworkloadschedules",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "watch",
+      "group": "agent-workloads.io",
+      "resource": "agentworkloadschedules",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "update",
+      "group": "agent-workloads.io",
+      "resource": "agentworkloadschedules",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "delete",
+      "group": "agent-workloads.io",
+      "resource": "agentworkloadschedules",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "update",
+      "group": "agent-workloads.io",
+      "resource": "agentworkloads",
+      "subresource": "status",
+      "name": ""
+    },
+    {
+      "verb": "update",
+      "group": "agent-workloads.io",
+      "resource": "agentworkloadschedules",
+      "subresource": "status",
+      "name": ""
+    },
+    {
+      "verb": "get",
+      "group": "argoproj.io",
+      "resource": "workflows",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "list",
+      "group": "argoproj.io",
+      "resource": "workflows",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "watch",
+      "group": "argoproj.io",
+      "resource": "workflows",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "list",
+      "group": "argoproj.io",
+      "resource": "workflowtemplates",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "watch",
+      "group": "argoproj.io",
+      "resource": "workflowtemplates",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "list",
+      "group": "argoproj.io",
+      "resource": "cronworkflows",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "watch",
+      "group": "argoproj.io",
+      "resource": "cronworkflows",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "get",
+      "group": "",
+      "resource": "pods",
+      "subresource": "log",
+      "name": ""
+    },
+    {
+      "verb": "list",
+      "group": "",
+      "resource": "pods",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "get",
+      "group": "",
+      "resource": "events",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "list",
+      "group": "",
+      "resource": "events",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "create",
+      "group": "",
+      "resource": "events",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "update",
+      "group": "",
+      "resource": "events",
+      "subresource": "",
+      "name": ""
+    }
   ]
 };

@@ -91,6 +91,7 @@ import { readGateContext } from '../artifacts/readGateContext';
 import { limitToConnection } from '../artifacts/limitToConnection';
 import type { Connection } from '../../domain/pipeline/connected/Connection';
 import { describeConnectionChange } from '../../domain/run/runKind';
+import { describeReadOnly } from '../../domain/pipeline/connected/readOnly';
 
 /** The reconciler writes the status often. More conflicts in a row have another cause. */
 const MAX_TRIES = 6;
@@ -210,6 +211,11 @@ async function checkDecision(
   request: DecisionRequest,
 ): Promise<boolean> {
   const { workload, gate } = pending;
+  const connection = workload.store.connections.get(
+    workload.resource.namespace,
+  );
+  const readOnly = describeReadOnly(connection, 'decide');
+  if (readOnly) throw new ConflictError(readOnly);
   checkRecordLimit(workload.stored, request);
   if (request.decision === 'claim' && request.assignee) {
     await checkAssignee(context, pending, request.assignee);
@@ -220,9 +226,6 @@ async function checkDecision(
     await assertNotReplaced(context, workload.stored);
   }
   checkEvidence(gate, request);
-  const connection = workload.store.connections.get(
-    workload.resource.namespace,
-  );
   const { kind } = workload;
   const change = describeConnectionChange({ kind, connection });
   if (change && ['approve', 'sendBack'].includes(request.decision))

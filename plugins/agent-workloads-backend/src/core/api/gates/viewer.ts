@@ -218,11 +218,16 @@ function findNonApproverDenial(
   ) {
     return undefined;
   }
+  if (approvers.length > 0)
+    return {
+      code: 'not-approver',
+      reason: `Only ${approvers.join(', ')} can approve.`,
+    };
   return {
     code: 'not-approver',
     reason:
-      approvers.length > 0
-        ? `Only ${approvers.join(', ')} can approve.`
-        : "This gate has no approvers. Ask the pipeline's owner to add some.",
+      gate.problem === undefined
+        ? "This gate has no approvers. Ask the pipeline's owner to add some."
+        : 'This gate has no approvers.',
   };
 }

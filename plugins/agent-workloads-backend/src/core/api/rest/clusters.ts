@@ -72,7 +72,8 @@ export function addClusterRoutes(
           ...(!visible.isDenied && {
             namespacePatterns: clusters
               .get(view.name)
-              ?.patterns.map(({ namespace }) => namespace),
+              ?.patterns.filter(({ readOnly }) => !readOnly)
+              .map(({ namespace }) => namespace),
           }),
           newNamespaces: clusterClients.some(
             ({ store, provisioner }) => provisioner && store.name === view.name,

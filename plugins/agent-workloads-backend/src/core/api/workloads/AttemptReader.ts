@@ -251,6 +251,7 @@ function buildLiveAttempt(
     request,
     connection,
     attempt,
+    gates: status?.gates,
   });
   const environment = findEnvironment(store, namespace)?.data;
   // Argo's own message names a failed step only by its node ID.

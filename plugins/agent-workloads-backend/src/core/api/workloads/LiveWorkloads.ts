@@ -305,6 +305,7 @@ export class LiveWorkloads {
       workload,
       stored,
       workflow,
+      connection,
       retry,
       ...read,
       seals,

@@ -14,6 +14,7 @@ import type { WorkloadResource } from '../permissions/resource';
 import type { Workflow } from '../../domain/argo/types';
 import { type RunKind, getArchivedKind } from '../../domain/run/runKind';
 import type { Trigger } from '../../domain/run/triggerLabels';
+import type { Connection } from '../../domain/pipeline/connected/Connection';
 
 /** A gate. `trusted` has only what the backend recorded; it is missing if the gate was forged. */
 export interface GateSnapshot {
@@ -57,6 +58,8 @@ export interface WorkloadSnapshot {
   stopping: boolean;
   clusterUid: string;
   workflow?: Workflow;
+  /** Of a live workload. Tells which of its `suspend` steps are gates. */
+  connection?: Connection;
   /** The steps of the attempt, for when Argo no longer has the Workflow. */
   archivedNodes?: readonly NodeView[];
   /** The cluster of a live workload. Says whether the backend may write there. */

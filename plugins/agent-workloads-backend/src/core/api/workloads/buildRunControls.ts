@@ -3,6 +3,7 @@ import {
   agentWorkloadRerunPermission,
   agentWorkloadStopPermission,
   type AgentWorkloadSpec,
+  isFinalPhase,
   type RunControls,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { findLauncherDenial } from '../../domain/pipeline/connected/launchers';
@@ -20,6 +21,7 @@ import type { WorkloadPermission } from '../permissions/WorkloadPermissions';
 import type { CallerWith } from './CallerResolver';
 import { describeMissingPipeline } from './describeMissingPipeline';
 import type { LiveWorkload } from './LiveWorkloads';
+import { describeReadOnly } from '../../domain/pipeline/connected/readOnly';
 
 /** What people can do with a whole workload. */
 export const CONTROL_PERMISSIONS = {
@@ -47,7 +49,9 @@ export function buildRunControls(
       permission => !caller[permission].includes(live.resource),
     );
     if (missing) return formatMissingPermission(CONTROL_PERMISSIONS[missing]);
-    return answer.kind === 'record' ? undefined : answer.message;
+    return answer.kind === 'record'
+      ? findReadOnlyRefusal(live, action)
+      : answer.message;
   };
   const findStartDenial = (answer: AttemptRequestOutcome) =>
     findDenial('runAgain', answer) ??
@@ -91,6 +95,20 @@ export function buildRunControls(
       ...(remove && { delete: remove }),
     },
   };
+}
+
+/** Deleting a launched workload also deletes its Workflow, which would end the run. */
+export function findReadOnlyRefusal(
+  { store, stored, kind }: LiveWorkload,
+  action: keyof typeof CONTROL_PERMISSIONS,
+): string | undefined {
+  const connection = store.connections.get(stored.metadata.namespace);
+  if (action !== 'delete')
+    return describeReadOnly(connection, action === 'stop' ? 'stop' : 'launch');
+  const { argoWorkflow, phase } = stored.status ?? {};
+  return kind.isLaunched && argoWorkflow && !isFinalPhase(phase)
+    ? describeReadOnly(connection, 'delete')
+    : undefined;
 }
 
 /** While its watch fails, the cache may lack a Workflow that exists. */

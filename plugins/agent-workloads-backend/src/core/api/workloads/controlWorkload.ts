@@ -38,6 +38,7 @@ import { describeParameterChange, computeNextValues } from './nextValues';
 import { assertNotBeingRemoved } from './prepareLaunch';
 import {
   CONTROL_PERMISSIONS,
+  findReadOnlyRefusal,
   formatMissingPermission,
   listRequiredPermissions,
 } from './buildRunControls';
@@ -306,6 +307,8 @@ async function readAuthorized(
 ): Promise<LiveWorkload> {
   const found = await services.liveWorkloads.readUncached(ref, caller);
   assertPermitted(found, caller);
+  const readOnly = findReadOnlyRefusal(found, caller.action);
+  if (readOnly) throw new ConflictError(readOnly);
   return found;
 }
 

@@ -9,6 +9,7 @@ import {
 import type { Clusters } from '../../kube/Clusters';
 import type { TextMask } from '../masking/maskValues';
 import type { AttemptSnapshot } from './AttemptReader';
+import { describeReadOnly } from '../../domain/pipeline/connected/readOnly';
 
 /** What a launch can take over from an outside run. `mask` is undefined if the caller may not see the values. */
 export function showRunCopy(
@@ -16,13 +17,15 @@ export function showRunCopy(
   { resource: { cluster, namespace }, submission, values }: AttemptSnapshot,
   mask: TextMask | undefined,
 ): Pick<AttemptView, 'copy' | 'copyProblem'> {
+  const store = clusters.get(cluster);
+  const connection = store?.connections.get(namespace);
+  const readOnly = describeReadOnly(connection, 'launch');
+  if (readOnly) return { copyProblem: readOnly };
   if (submission?.usesTemplate === false)
     return {
       copyProblem:
         'This Workflow defines its own steps, and Backstage launches only templates',
     };
-  const store = clusters.get(cluster);
-  const connection = store?.connections.get(namespace);
   if (!store || !connection)
     return { copyProblem: `The namespace ${namespace} isn't connected` };
   const { spec, parameters } = values();

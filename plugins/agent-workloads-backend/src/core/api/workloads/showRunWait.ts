@@ -27,16 +27,21 @@ function findWait({
   workflow,
   state,
   stopping,
+  connection,
 }: WorkloadSnapshot): RunWait | undefined {
   if (!workflow || stopping || !['Pending', 'Running'].includes(state))
     return undefined;
-  if (!waits.has(workflow)) waits.set(workflow, readMaskedWait(workflow));
+  if (!waits.has(workflow))
+    waits.set(workflow, readMaskedWait(workflow, connection));
   return waits.get(workflow);
 }
 
 /** Argo fills parameters into the name of a lock. */
-function readMaskedWait(workflow: Workflow): RunWait | undefined {
-  const wait = readRunWait(workflow);
+function readMaskedWait(
+  workflow: Workflow,
+  connection: WorkloadSnapshot['connection'],
+): RunWait | undefined {
+  const wait = readRunWait(workflow, connection);
   if (!wait?.lock) return wait;
   const mask = createRunMask(
     [],

@@ -7,6 +7,9 @@ import {
 } from '../argo/readLocks';
 import type { ArgoNode, Workflow } from '../argo/types';
 import { isHeldBeforeStart } from './start/suspension';
+import type { Connection } from '../pipeline/connected/Connection';
+import { RUN_KINDS } from './runKind';
+import { describeSuspendNodes } from './suspend/describeSuspendNodes';
 
 /** Why Argo holds a run back. */
 export interface RunWait {
@@ -21,10 +24,15 @@ const LOCK_MESSAGE = /^Waiting for (\S+) lock\b/;
 const POSTPONED_MESSAGE = /^Workflow processing has been postponed/;
 const GROUP_TYPES = ['DAG', 'Steps', 'StepGroup', 'TaskGroup', 'Retry'];
 
-export function readRunWait(workflow: Workflow): RunWait | undefined {
+export function readRunWait(
+  workflow: Workflow,
+  connection?: Connection,
+): RunWait | undefined {
   const { spec, status } = workflow;
   if (status?.finishedAt || spec.shutdown) return undefined;
   if (spec.suspend && !isHeldBeforeStart(workflow)) return { state: 'Paused' };
+  if (connection && waitsOnlyForResume(workflow, connection))
+    return { state: 'Paused' };
   if (
     status?.phase === 'Pending' &&
     POSTPONED_MESSAGE.test(status.message ?? '')
@@ -40,6 +48,35 @@ export function readRunWait(workflow: Workflow): RunWait | undefined {
   };
 }
 
+/** True if all that is left of the run are `suspend` steps that are no gates, and have no duration. */
+function waitsOnlyForResume(
+  workflow: Workflow,
+  connection: Connection,
+): boolean {
+  // Elsewhere, each such step is a gate.
+  if (!connection.readOnly && connection.excludedSteps.length === 0)
+    return false;
+  const reading = readNodes(workflow.status);
+  if ('problem' in reading) return false;
+  const active = Object.values(reading.nodes).filter(
+    node => isActive(node) && !GROUP_TYPES.includes(node.type),
+  );
+  if (active.length === 0 || active.some(({ type }) => type !== 'Suspend'))
+    return false;
+  const suspends = describeSuspendNodes(workflow, reading.nodes, {
+    kind: RUN_KINDS.external,
+    connection,
+  });
+  return active.every(({ id }) => {
+    const { isGate, continuesAt } = suspends.get(id) ?? {};
+    return !isGate && !continuesAt;
+  });
+}
+
+function isActive({ phase, daemoned }: ArgoNode): boolean {
+  return ['Pending', 'Running'].includes(phase) && !daemoned;
+}
+
 /** Argo leaves a lock under `status.synchronization.*.waiting` after the run has got it, so only the message and the nodes tell. */
 function findAwaitedLock(workflow: Workflow): string | undefined {
   const { status } = workflow;
@@ -49,10 +86,7 @@ function findAwaitedLock(workflow: Workflow): string | undefined {
   const reading = readNodes(status);
   if ('problem' in reading) return undefined;
   const awaited = Object.values(reading.nodes)
-    .filter(
-      ({ phase, daemoned }) =>
-        ['Pending', 'Running'].includes(phase) && !daemoned,
-    )
+    .filter(isActive)
     .filter(node => readNodeLock(node) || !GROUP_TYPES.includes(node.type))
     .map(readNodeLock);
   if (awaited.length > 0)

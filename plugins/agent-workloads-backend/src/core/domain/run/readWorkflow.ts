@@ -1,6 +1,7 @@
 import {
   LABELS,
   type NodeView,
+  type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { listMountedFiles } from '../contract/runFiles';
 import type { ArgoNode, ArgoWorkflowSpec, Workflow } from '../argo/types';
@@ -58,6 +59,8 @@ export function readWorkflow(
     prefix: string;
     request?: RequestKey;
     connection?: Connection;
+    /** The gate records of its workload. */
+    gates?: readonly WorkloadGate[];
     /** A Workflow that started elsewhere has no label for it. */
     attempt?: number;
   },
@@ -80,7 +83,12 @@ export function readWorkflow(
   );
   const nodes = startGate ? addStartGateNode(ownNodes, startGate) : ownNodes;
   const plan = planWorkflowSteps(workflow, context);
-  const suspends = describeSuspendNodes(workflow, ownNodes, context);
+  const suspends = describeSuspendNodes(workflow, ownNodes, {
+    ...context,
+    recordedGates: context.gates
+      ?.filter(({ attempt }) => attempt === (context.attempt ?? attempt))
+      .map(({ nodeId }) => nodeId),
+  });
   if (suspension && startGate)
     suspends.set(
       startGate.id,

@@ -25,7 +25,8 @@ export function applyEmergencyStops(
   const { stops, stop, seals, attempt } = observed;
   if (!stops.blocker && stops.periods.length === 0) return observed;
   // The admission check holds its approvals, and everything else is up to its team.
-  if (!observed.kind.isLaunched) return observed;
+  if (!observed.kind.isLaunched || observed.connection?.readOnly)
+    return observed;
   const period = stop ? undefined : findEndingPeriod(observed, stops.periods);
   if (!period) {
     const gates = observed.gates.map(gate => moveDeadline(observed, gate));

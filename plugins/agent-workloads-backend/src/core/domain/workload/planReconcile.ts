@@ -87,6 +87,22 @@ export function planReconcile(
   observed: ObservedWorkload,
   next: AgentWorkloadStatus,
 ): ReconcilePlan {
+  const plan = planEffects(observed, next);
+  return observed.connection?.readOnly
+    ? { ...plan, actions: plan.actions.filter(changesOnlyRecords) }
+    : plan;
+}
+
+function changesOnlyRecords(effect: Effect): boolean {
+  return effect.type === 'removeFinalizer'
+    ? effect.kind === 'AgentWorkload'
+    : ['archive', 'addFinalizer', 'cancelActions'].includes(effect.type);
+}
+
+function planEffects(
+  observed: ObservedWorkload,
+  next: AgentWorkloadStatus,
+): ReconcilePlan {
   if (observed.workload.metadata.deletionTimestamp)
     return planDeletion(observed);
   const plan = planAttempt(observed, next);

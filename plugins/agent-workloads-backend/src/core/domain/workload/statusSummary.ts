@@ -51,6 +51,7 @@ import { DECISION_UNDONE, STEP_FAILED } from './standing';
 import { findShortTimeWarning } from './launch/gateTimeWarnings';
 import { describePendingStop } from './describePendingStop';
 import { isStartGate } from '../run/start/startGateId';
+import { describeReadOnly } from '../pipeline/connected/readOnly';
 
 /** The status message and conditions that one reconcile computes. */
 export interface StatusSummary {
@@ -311,7 +312,9 @@ function buildStatusMessage(
       : 'Creating the Workflow';
   if (observed.run.nodesProblem) return observed.run.nodesProblem;
   const blocker =
-    describePendingStop(observed) ?? findGateOpenBlocker(observed);
+    describeReadOnlyLeftover(observed) ??
+    describePendingStop(observed) ??
+    findGateOpenBlocker(observed);
   if (blocker !== undefined) return blocker;
   const messages = observed.gates.flatMap(gate => {
     const record = gates.find(({ nodeId }) => nodeId === gate.nodeId);
@@ -332,6 +335,17 @@ function buildStatusMessage(
     describeRetriedStep(observed.run.graph) ??
     'Running'
   );
+}
+
+/** The run waits for a write that was planned before its connection became read-only. */
+function describeReadOnlyLeftover({
+  connection,
+  run,
+  stop,
+}: ObservedWorkload): string | undefined {
+  return run?.isAwaitingStart || (stop && !run?.shutdown)
+    ? describeReadOnly(connection, 'decide')
+    : undefined;
 }
 
 /** Says which approved action waits for an approver. */

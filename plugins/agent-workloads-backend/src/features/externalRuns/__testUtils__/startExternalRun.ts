@@ -28,6 +28,7 @@ export async function start({
   annotations = {},
   parameters = [] as Array<{ name: string; value: string }>,
   hasPlan = false,
+  hasOpened = true,
   step = {},
   verdict = 'allow' as 'allow' | 'deny',
 } = {}) {
@@ -163,7 +164,7 @@ export async function start({
       by,
     );
   };
-  await settle();
+  if (hasOpened) await settle();
   return {
     store,
     clock,

@@ -63,6 +63,11 @@ function completeValues(
         .map(each => each.namespace)
         .join(' or ')}`,
     );
+  // A new namespace gets the role of a writable connection.
+  if (pattern.readOnly)
+    throw new InputError(
+      `The name ${namespace} fits the pattern ${pattern.namespace}, which is read-only, so Backstage creates no namespaces for it. Choose another name, or create the namespace with kubectl`,
+    );
   const owner = readNamespaceOwner({
     annotations: { [ANNOTATIONS.owner]: request.owner },
   });

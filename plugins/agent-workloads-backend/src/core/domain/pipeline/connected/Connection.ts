@@ -7,6 +7,8 @@ export interface Connection {
   /** Set with `pattern`. It tells a namespace from a deleted one with the same name. */
   namespaceUid?: string;
   owner: string;
+  /** If true, the backend never writes to its Workflows. It then has no approvers, rules or templates, and shows all runs. */
+  readOnly?: boolean;
   approvers: string[];
   requiredApprovals: number;
   approvalRules: ApprovalRule[];

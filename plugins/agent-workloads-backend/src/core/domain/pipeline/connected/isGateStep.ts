@@ -12,7 +12,7 @@ interface SuspendStep {
 
 /** True if a suspend step of a connected namespace waits for people, and not for time or a machine. */
 export function isGateStep(
-  { excludedSteps, timedGates }: Connection,
+  { excludedSteps, timedGates, readOnly }: Connection,
   { pipeline, step, template }: SuspendStep,
 ): boolean {
   // `wait-*` names steps, and not every step of the template wait-for-db.
@@ -22,7 +22,7 @@ export function isGateStep(
         ? matchesPattern(entry, `${pipeline}/${name}`)
         : matchesPattern(entry, name ?? ''),
     );
-  if (excludedSteps.some(matches)) return false;
+  if (readOnly || excludedSteps.some(matches)) return false;
   return (
     !template.suspend?.duration ||
     listSuppliedOutputs(template).length > 0 ||

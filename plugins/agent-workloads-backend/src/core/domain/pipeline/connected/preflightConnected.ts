@@ -11,6 +11,7 @@ import {
   listSettableUndeclared,
   listTemplateParameters,
 } from './templateParameters';
+import { describeReadOnly } from './readOnly';
 
 const CONFIG_KEY = 'agentWorkloads.connectedNamespaces';
 const TEMPLATE_FIELD = 'spec.orchestration.workflowTemplateRef';
@@ -34,13 +35,15 @@ export function checkConnectedSpec(
     problems.push({
       code: 'TemplateNotListed',
       field: TEMPLATE_FIELD,
-      message: `${ref.kind ?? 'WorkflowTemplate'} ${
-        ref.name
-      } can't be launched in ${namespace}. An administrator can list it in ${CONFIG_KEY}${
-        ref.kind === 'ClusterWorkflowTemplate'
-          ? ', with clusterScope: true'
-          : ''
-      }`,
+      message:
+        describeReadOnly(connection, 'launch') ??
+        `${ref.kind ?? 'WorkflowTemplate'} ${
+          ref.name
+        } can't be launched in ${namespace}. An administrator can list it in ${CONFIG_KEY}${
+          ref.kind === 'ClusterWorkflowTemplate'
+            ? ', with clusterScope: true'
+            : ''
+        }`,
     });
   if (spec.owner?.toLowerCase() !== owner.toLowerCase())
     problems.push({

@@ -23,6 +23,8 @@ export type SuspendDetails = NonNullable<NodeView['suspend']>;
 interface SuspendContext {
   kind: RunKind;
   connection?: Connection;
+  /** The nodes that have a gate record in this attempt. */
+  recordedGates?: readonly string[];
 }
 
 const DESCRIPTION_ANNOTATION = 'workflows.argoproj.io/description';
@@ -48,7 +50,7 @@ function describeSuspendNode(
   workflow: Workflow,
   nodes: Readonly<Record<string, ArgoNode>>,
   node: ArgoNode,
-  { kind, connection }: SuspendContext,
+  { kind, connection, recordedGates = [] }: SuspendContext,
 ): SuspendDetails {
   const spec = getEffectiveSpec(workflow);
   const location = locateNode(workflow, nodes, node);
@@ -61,6 +63,8 @@ function describeSuspendNode(
     !kind.usesConnection ||
     // Without its connection, a gate that is already open can't be told from a pause.
     !connection ||
+    // A gate from before the connection became read-only must still record how it ends.
+    (connection.readOnly === true && recordedGates.includes(node.id)) ||
     isGateStep(connection, {
       pipeline: workflow.spec.workflowTemplateRef?.name,
       step: location.calls?.[0]?.task.name ?? node.displayName,

@@ -45,6 +45,9 @@ export function computeGateTerms(
 ): GateTerms {
   const { terms: sealed, spec, settings, connection, run } = source;
   const { originalRequester } = source;
+  // This makes an open gate ask again, so that no earlier approval counts if the connection becomes writable again.
+  if (run?.kind.usesConnection && connection?.readOnly)
+    return { ...sealed, approvers: [], mustInclude: [], onTimeout: 'Hold' };
   // A run whose start has no valid seal has no approvers, and must not gain any.
   if (!run?.kind.usesConnection || !connection || !sealed.approvers?.length)
     return sealed;

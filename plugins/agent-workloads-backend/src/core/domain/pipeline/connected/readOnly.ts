@@ -1,0 +1,21 @@
+import type { Connection } from './Connection';
+
+/** Says what Backstage can't do, and what to use instead. Undefined unless the connection is read-only. */
+export function describeReadOnly(
+  connection: Connection | undefined,
+  operation: keyof typeof CONSEQUENCES,
+): string | undefined {
+  return connection?.readOnly
+    ? `The namespace ${connection.namespace} is connected read-only, so ${CONSEQUENCES[operation]}`
+    : undefined;
+}
+
+const CONSEQUENCES = {
+  launch: "Backstage can't start runs there. Use Argo",
+  decide:
+    "Backstage can't continue or end this run. Use argo resume or argo stop",
+  stop: "Backstage can't stop its runs. Use argo stop or argo terminate",
+  delete:
+    "Backstage can't delete a workload whose run hasn't ended. Stop the run in Argo first",
+  write: "Backstage can't change its Workflows",
+};

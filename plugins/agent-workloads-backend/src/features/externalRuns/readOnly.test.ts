@@ -1,0 +1,125 @@
+import {
+  aConnectedNamespace,
+  READ_ONLY,
+} from '../../testUtils/aConnectedNamespace';
+import { checkLeftovers } from '../setup/checkReadOnly';
+import {
+  RISK,
+  START_RULE,
+  startJob,
+  stopBackends as stopJobs,
+} from '../retry/__testUtils__/startJob';
+import { LATER, start, stopBackends } from './__testUtils__/startExternalRun';
+
+afterEach(() => Promise.all([stopBackends(), stopJobs()]));
+
+const readOnly = aConnectedNamespace(READ_ONLY);
+const writable = aConnectedNamespace({
+  approvers: [RISK],
+  unknownRequester: 'allow',
+});
+
+/** Records a run while its namespace is writable, and makes the namespace read-only before the gate opens. */
+async function startPaused() {
+  const run = await start({ hasOpened: false });
+  run.store.connections.set('demo', readOnly);
+  await run.settle();
+  return run;
+}
+
+it('shows a suspend step as a pause, and neither offers nor accepts a stop', async () => {
+  const run = await startPaused();
+  const { body } = await run.call('get', run.path);
+  expect(body).toMatchObject({ gates: [], wait: { state: 'Paused' } });
+  expect(body.controls.refusals.stop).toContain('read-only');
+  expect(body.controls.refusals.delete).toBeUndefined();
+
+  const stop = { attempt: 1, strategy: 'Stop' };
+  await run.call('post', `${run.path}/stop`, stop).expect(409);
+  const scope = { cluster: 'embedded', namespace: 'demo' };
+  await run
+    .call('post', '/emergency-stops', { scope, reason: 'Incident' })
+    .expect(400, /read-only/);
+  expect(run.workflow()).toBe(run.submitted);
+  expect(checkLeftovers(run.store, readOnly)).toEqual([]);
+});
+
+it('opens a gate at a waiting pause when the connection becomes writable', async () => {
+  const run = await startPaused();
+  run.store.connections.set('demo', writable);
+  await run.settle();
+  expect(run.gate()).toMatchObject({ state: 'Waiting' });
+  expect(run.node()?.phase).toBe('Running');
+  expect(await run.decide()).toBe(201);
+  expect(run.node()?.phase).toBe('Succeeded');
+});
+
+it.each([
+  ['a complete approval', 1],
+  ['one of two approvals', 2],
+])(
+  'resumes nothing after %s, in either direction',
+  async (_name, requiredApprovals) => {
+    const run = await start({ connection: { requiredApprovals } });
+    await run.vote().expect(201);
+    await run.pass();
+
+    run.store.connections.set('demo', readOnly);
+    await run.vote({ decision: 'reject', comment: 'No' }).expect(409);
+    await run.settle();
+    expect(run.gate()?.problem).toContain('read-only');
+    expect(checkLeftovers(run.store, readOnly)[0]?.reason).toContain(
+      run.key.name,
+    );
+
+    run.store.connections.set('demo', writable);
+    await run.settle();
+    expect(run.workflow()).toBe(run.submitted);
+    expect(run.gate()).toMatchObject({
+      state: 'Waiting',
+      terms: { approvers: [RISK] },
+    });
+    const evidenceDigest = run.gate()?.revision?.decisionDigest;
+    expect(await run.decide({ evidenceDigest })).toBe(201);
+    expect(run.node()?.phase).toBe('Succeeded');
+  },
+);
+
+it('records that Argo resumed a gate that was left open', async () => {
+  const run = await start();
+  run.store.connections.set('demo', readOnly);
+  await run.argo({ node: { phase: 'Succeeded', finishedAt: LATER } });
+  expect(run.gate()?.state).toBe('Bypassed');
+});
+
+it('leaves a run at its start gate, although its rule is gone', async () => {
+  const job = await startJob({ connection: { approvalRules: [START_RULE] } });
+  const before = job.workflow();
+  job.connect(READ_ONLY);
+  await job.settle();
+  expect(job.status().message).toContain('read-only');
+  expect(await job.decide('approve')).toBe(409);
+  expect(job.workflow()).toBe(before);
+});
+
+it('names a launched run that it can no longer stop or release', async () => {
+  const job = await startJob();
+  await job.run({ build: 'Running' });
+  job.connect(READ_ONLY);
+  expect((await job.get()).body.controls.refusals).toMatchObject({
+    stop: expect.stringContaining('read-only'),
+    delete: expect.stringContaining('read-only'),
+  });
+  jest.spyOn(job.store, 'patchWorkflow').mockRejectedValue(new Error('403'));
+  const stop = { scope: {}, reason: 'Incident' };
+  const { body } = await job.call('post', '/emergency-stops', stop);
+  expect(body.notStopped).toMatchObject([
+    { message: expect.stringContaining('The workload job continues') },
+  ]);
+
+  await job.run({ build: 'Succeeded' });
+  expect(job.status().phase).toBe('Completed');
+  expect(checkLeftovers(job.store, readOnly)).toMatchObject([
+    { cure: [expect.stringContaining('workflows.argoproj.io -n demo')] },
+  ]);
+});
