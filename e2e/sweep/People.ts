@@ -371,6 +371,10 @@ export class People {
       const ref = { ...PLACE, name: pipeline ?? '' };
       const isRemoved = pipeline && !this.#world.cluster.templates.get(ref);
       if (isRemoved) return async () => {};
+      // An administrator has taken the namespace's label away for a moment.
+      const { story } = this.#world;
+      if (story.hasPattern && JSON.stringify(stop).includes("isn't connected"))
+        return this.wait(1).then(() => this.stop(pipeline));
       throw new Error(`The stop was refused: ${JSON.stringify(stop)}`);
     }
     this.#lastStop = stop;

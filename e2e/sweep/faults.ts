@@ -107,10 +107,10 @@ const stop = (name: string, stallMs: number): Fault => ({
         await world.sleep(stallMs);
         other.resume();
       };
-    const stopping = new People(world, other).stop(world.story.pipeline);
-    await world.sleep(0);
-    replica.resume();
-    const release = await stopping;
+    const [release] = await Promise.all([
+      new People(world, other).stop(world.story.pipeline),
+      world.sleep(0).then(() => replica.resume()),
+    ]);
     await world.sleep(4000);
     await release();
   },

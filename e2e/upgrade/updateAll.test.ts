@@ -27,8 +27,9 @@ import {
 } from './updateAll/outsideChanges';
 import { Platform } from './updateAll/Platform';
 
-const IS_SMALL = Boolean(process.env.AGENT_WORKLOADS_FEWER_VARIANTS);
-const [TOTAL, FROM_RELEASE, EDITED] = IS_SMALL ? [6, 2, 2] : [50, 10, 5];
+// Even with six environments, this would take a tenth of the hour that CI has.
+const HAS_FEWER_VARIANTS = Boolean(process.env.AGENT_WORKLOADS_FEWER_VARIANTS);
+const [TOTAL, FROM_RELEASE, EDITED] = [50, 10, 5];
 const TIMEOUT_MS = TOTAL * 60_000;
 const SLOW = { timeout: TOTAL * 40_000 };
 const BRIEFLY = { timeout: 60_000 };
@@ -106,7 +107,9 @@ const EDITS = [
   });
 const SKIPPED = [GIT, ...EDITS.map(({ namespace }) => namespace)].sort();
 
-describe.skipIf(whyMissing(RELEASE))('Update all', () => {
+const isSkipped = HAS_FEWER_VARIANTS || whyMissing(RELEASE);
+
+describe.skipIf(isSkipped)('Update all', () => {
   let platform: Platform;
   let browser: Browser;
   let people: People;

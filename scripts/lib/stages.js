@@ -3,6 +3,7 @@
  * The stages of `npm test` in their order, fast checks first. Each returns `{passed, failed}`, and some the names of
  * `skipped` tests.
  */
+const { spawnSync } = require('node:child_process');
 const fs = require('node:fs');
 const { availableParallelism } = require('node:os');
 const { join } = require('node:path');
@@ -207,11 +208,17 @@ async function compatibility({ run: runCommand, tools }) {
   return { ...ONE_PASSED, skipped: leftOut ? [output.trim()] : [] };
 }
 
-/** A random sample of `npm run test:sweep`. Its output has the seed, and the command that repeats each failure. */
+/** A sample of `npm run test:sweep`. Its output has the seed, and the command that repeats each failure. */
 async function sweep({ tools, run: runCommand }) {
+  // Each commit gets another sample, but always the same, so that CI has the result that its author saw.
+  const seed = spawnSync('git', ['rev-parse', '--short=12', 'HEAD^{tree}'], {
+    cwd: inRoot('.'),
+    encoding: 'utf8',
+  });
   const output = await runCommand(tools.node, [
     ...SWEEP,
     '--sample',
+    ...(seed.status === 0 ? [`--seed=${seed.stdout.trim()}`] : []),
     `--workers=${availableParallelism() > 2 ? 2 : 1}`,
   ]);
   console.log(/^A sample with .*$/m.exec(output)?.[0]);
