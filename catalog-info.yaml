@@ -10,7 +10,7 @@ kind: Component
 metadata:
   name: agent-workloads
   title: Agent Workloads
-  description: Runs AI agents behind gates, where policy and people decide
+  description: Launch Argo workflows and AI agents from Backstage, approve their runs, and scaffold namespaces for them
   annotations:
     backstage.io/techdocs-ref: dir:.
 spec:

@@ -3,8 +3,8 @@
 title: Agent Workloads
 author: The Agent Workloads maintainers
 authorUrl: https://github.com/OWNER/REPOSITORY
-category: AI
-description: Run AI agents from Backstage, with a gate where policy and people decide which of their actions run.
+category: CI/CD
+description: Launch Argo workflows and AI agents from Backstage, approve their runs, and scaffold namespaces for them.
 documentation: https://github.com/OWNER/REPOSITORY#readme
 npmPackageName: '@agent-workloads/backstage-plugin-agent-workloads'
 addedDate: 'YYYY-MM-DD'
