@@ -46,9 +46,20 @@ test('Your first run', async ({ page }) => {
 
   await docs.switchUser('Rita Reyes');
   await docs.select('Workloads', 'link');
-  await describeAnalysis(page, docs);
+  await docs.select('Launch workload', 'link');
+  await docs.fill('Pipeline', 'Publish the sales report');
+  await docs.select('Publish the sales report', page.getByRole('option'));
+  await expect(page.getByText('it runs without approval')).toBeVisible();
   await docs.select('Launch');
   await docs.see('Overview', 'tab');
+  await waitForRun(page, hasEnded);
+  await expect(await docs.see('Result', 'region')).toContainText(
+    docs.read(/the total, `(.*?)`/),
+  );
+
+  await docs.select('Workloads', 'link');
+  await describeAnalysis(page, docs);
+  await docs.select('Launch');
   const analysis = await waitForRun(page, isWaiting);
 
   await docs.switchUser('Adam Osei');
