@@ -31,7 +31,8 @@ agentWorkloads:
           beforeStart: true
           match:
             template: sales-report
-            parameters: { env: production }
+            parameters:
+              env: { except: [staging] }
           approvers: [group:default/approvers]
       artifacts: { bucket: agent-artifacts, prefix: team-platform }
     # The namespaces of the template Argo namespace: docs/how-to/connect-many-namespaces.md.

@@ -240,11 +240,11 @@ export interface Config {
           /** The name of the suspend step, of a step that contains it, or of either's template. */
           step?: string | string[];
           /**
-           * Values by parameter name, such as `env: production`, or exceptions, such as
-           * `env: { except: [dev, staging] }`. They apply to the inputs of the gate and of the steps
-           * that contain it, the run's parameters, and the arguments of the steps that the gate
-           * releases. A value that is missing or not known yet matches too. Exceptions are
-           * case-sensitive.
+           * Values by parameter name. For production, list the harmless values as exceptions, such as
+           * `env: { except: [dev, staging] }`, which are case-sensitive. A plain value or list, such as
+           * `action: destroy`, matches only those values. The condition applies to the inputs of the
+           * gate and of the steps that contain it, the run's parameters, and the arguments of the steps
+           * that an approval would start. A value that is missing or not known yet matches too.
            */
           parameters?: {
             [name: string]:
