@@ -1,5 +1,5 @@
-# Pushing a version tag publishes a release. Starting the workflow by hand is a dry run, which runs every job except
-# `publish`. CONTRIBUTING.md lists the settings that it needs. npm's trusted publishers refer to this file by name.
+# Pushing a version tag publishes a release. Starting the workflow by hand is a dry run, which leaves out the two jobs
+# that publish. CONTRIBUTING.md lists the settings that it needs. npm's trusted publishers refer to this file by name.
 name: Release
 run-name: ${{ github.event_name == 'push' && 'Release' || 'Dry run of' }} ${{ github.ref_name }}
 on:
@@ -45,12 +45,12 @@ jobs:
           if-no-files-found: error
           overwrite: true
 
-  preconditions:
+  check-npm:
     needs: packages
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     environment: release
-    permissions: { contents: read, packages: read, id-token: write }
+    permissions: { contents: read, id-token: write }
     steps:
       - if: github.event.repository.private
         run: echo '::error::npm accepts provenance only from a public repository.' && exit 1
@@ -67,6 +67,15 @@ jobs:
         env:
           NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
         run: npx tsx scripts/release/main.ts check-npm
+
+  check-registry:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    environment: release
+    permissions: { contents: read, packages: read }
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with: { persist-credentials: false }
       - name: Check the image registry
         env:
           REGISTRY_USERNAME: ${{ secrets.REGISTRY_USERNAME || github.actor }}
@@ -126,36 +135,29 @@ jobs:
       - name: Start the public images that an environment installs
         run: npx tsx scripts/release/main.ts start-services
 
-  publish:
+  # Connected namespaces and approvals need no image, so no job for images can hold this one back.
+  publish-packages:
     if: github.event_name == 'push'
-    needs: [test, preconditions, start-images, start-services]
+    needs: [test, check-npm]
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 30
     environment: release
-    permissions: { contents: write, packages: write, id-token: write }
+    permissions: { contents: write, id-token: write }
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: { persist-credentials: false }
       - uses: ./.github/actions/setup
-      - uses: sigstore/cosign-installer@6f9f17788090df1f26f669e9d70d6ae9567deba6 # v4.1.2
       - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with: { name: packages }
-      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
-        with: { name: images, path: dist }
-      # The checks run again, because this job may be repeated days later.
       - name: Set up npm
         run: |
           npm install --global "npm@$NPM_VERSION"
           echo "//registry.npmjs.org/:_authToken=\${NPM_TOKEN?}" >>~/.npmrc
+      # The check runs again, because this job may be repeated days later.
       - name: Check npm
         env:
           NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
         run: npx tsx scripts/release/main.ts check-npm
-      - name: Push and sign the images
-        env:
-          REGISTRY_USERNAME: ${{ secrets.REGISTRY_USERNAME || github.actor }}
-          REGISTRY_PASSWORD: ${{ startsWith(vars.IMAGE_REGISTRY, 'ghcr.io/') && github.token || secrets.REGISTRY_PASSWORD }}
-        run: scripts/release/images.sh login check push
       - name: Publish the packages
         env:
           NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
@@ -163,4 +165,27 @@ jobs:
       - name: Create the GitHub release
         env:
           GH_TOKEN: ${{ github.token }}
-        run: scripts/release/create-release.sh "$GITHUB_REF_NAME" dist/release/* dist/*.cdx.json
+        run: scripts/release/create-release.sh "$GITHUB_REF_NAME" dist/release/*
+
+  publish-images:
+    if: github.event_name == 'push'
+    needs: [publish-packages, check-registry, start-images, start-services]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    environment: release
+    permissions: { contents: write, packages: write, id-token: write }
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with: { persist-credentials: false }
+      - uses: sigstore/cosign-installer@6f9f17788090df1f26f669e9d70d6ae9567deba6 # v4.1.2
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with: { name: images, path: dist }
+      - name: Push and sign the images
+        env:
+          REGISTRY_USERNAME: ${{ secrets.REGISTRY_USERNAME || github.actor }}
+          REGISTRY_PASSWORD: ${{ startsWith(vars.IMAGE_REGISTRY, 'ghcr.io/') && github.token || secrets.REGISTRY_PASSWORD }}
+        run: scripts/release/images.sh login check push
+      - name: Name the images in the GitHub release
+        env:
+          GH_TOKEN: ${{ github.token }}
+        run: scripts/release/images.sh announce

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Builds and pushes the images of a release. They are built once, as archives in dist/images, so the registry gets
 # exactly what start-images.sh has tested.
-# usage, from the repository's root: images.sh build|login|check|push...
+# usage, from the repository's root: images.sh build|login|check|push|announce...
 set -euo pipefail
 version=$(jq -r .version package.json)
 names=(agent-steps change-steps portal)
@@ -61,8 +61,20 @@ push() {
     digest=$(skopeo inspect --format '{{.Digest}}' "$archive")
     skopeo copy --all --preserve-digests "$archive" "docker://$image@$digest"
     cosign sign --yes "$image@$digest"
+    # The GitHub release is already published, and may be immutable, so the SBOM goes with its image.
+    cosign attest --yes --type cyclonedx --predicate "dist/$name-$version.cdx.json" "$image@$digest"
     skopeo copy --all --preserve-digests "$archive" "docker://$image:$version"
   done
+}
+
+announce() {
+  local notes
+  notes=$(gh release view "v$version" --json body --jq .body)
+  [[ $notes != *"$IMAGE_REGISTRY/${names[0]}:$version"* ]] || return 0
+  gh release edit "v$version" --notes "$notes
+
+Images:
+$(for name in "${names[@]}"; do echo "- \`$IMAGE_REGISTRY/$name:$version\`"; done)"
 }
 
 for command in "${@:-}"; do
@@ -71,6 +83,7 @@ for command in "${@:-}"; do
   login) login ;;
   check) check ;;
   push) push ;;
-  *) fail 'Usage: images.sh build|login|check|push...' ;;
+  announce) announce ;;
+  *) fail 'Usage: images.sh build|login|check|push|announce...' ;;
   esac
 done

@@ -126,6 +126,19 @@ describe('npm packages', () => {
     ]);
   });
 
+  it('wait for the tests, but for no image', () => {
+    const { jobs } = parse(
+      fs.readFileSync(inRoot('.github/workflows/release.yaml'), 'utf8'),
+    );
+    const listNeeds = name =>
+      [jobs[name].needs ?? []].flat().flatMap(job => [job, ...listNeeds(job)]);
+    assert.deepEqual(listNeeds('publish-packages'), [
+      'test',
+      'check-npm',
+      'packages',
+    ]);
+  });
+
   it('are not staged twice', () => {
     const { status, calls } = runWithMocks(publish, {
       'npm view': printJson(['0.0.0-stage']),
@@ -161,7 +174,7 @@ describe('npm packages', () => {
 describe('images', () => {
   const push = [inRoot('scripts/release/images.sh'), 'check', 'push'];
 
-  it('are signed before they get their tag', () => {
+  it('are signed, and get their SBOM, before they get their tag', () => {
     const { status, calls } = runWithMocks(push, {
       'skopeo inspect --no-tags': failWith('manifest unknown'),
       'skopeo inspect': 'echo sha256:1',
@@ -169,7 +182,7 @@ describe('images', () => {
     assert.equal(status, 0);
     assert.match(
       calls,
-      /copy .*portal@sha256:1\ncosign sign .*portal@sha256:1\nskopeo copy .*portal:1\.2\.3\n/,
+      /copy .*portal@sha256:1\ncosign sign .*portal@sha256:1\ncosign attest .*portal-1\.2\.3\.cdx\.json .*portal@sha256:1\nskopeo copy .*portal:1\.2\.3\n/,
     );
   });
 
@@ -183,6 +196,20 @@ describe('images', () => {
       assert.equal(status, exitCode);
       assert.doesNotMatch(calls, /copy|cosign/);
     });
+
+  it('are added to the notes of the GitHub release once', () => {
+    const announce = notes =>
+      runWithMocks([inRoot('scripts/release/images.sh'), 'announce'], {
+        'gh release view': `echo '${notes}'`,
+      });
+    const [, notes] = /edit v1\.2\.3 --notes (.*)/s.exec(
+      announce('Read this.').calls,
+    );
+    assert.match(notes, /^Read this\..*registry\.invalid\/portal:1\.2\.3/s);
+    const { status, calls } = announce(notes);
+    assert.equal(status, 0);
+    assert.doesNotMatch(calls, /edit/);
+  });
 
   it("fail their test if one doesn't start", () => {
     const start = [inRoot('scripts/release/start-images.sh')];
