@@ -1,31 +1,60 @@
 'use strict';
-/** Adds the plugins to a Backstage. It shows each changed line, and writes after a yes. */
+/** Adds the plugins to a Backstage, and can connect a namespace. It shows each change, and makes it after a yes. */
 const { spawnSync } = require('node:child_process');
-const { randomBytes } = require('node:crypto');
 const fs = require('node:fs');
 const { join, resolve } = require('node:path');
 const { createInterface } = require('node:readline/promises');
 const { parseArgs } = require('node:util');
 const adoption = require('./lib/adoption');
+const { AppFolder } = require('./lib/connect/AppFolder');
+const {
+  describeNotifications,
+  getStartCommand,
+} = require('./lib/connect/describeStart');
+const { buildAgentConfig } = require('./lib/connect/guideConfig');
+const { parseRequest } = require('./lib/connect/parseRequest');
+const {
+  SECRETS_FILE,
+  generateMissingKeys,
+  maskSecrets,
+} = require('./lib/connect/secrets');
 const { inRoot, readSettings } = require('./lib/settings');
 
 const USAGE = `Usage: node scripts/add-to-backstage.js FOLDER [options]
 
-Adds Agent Workloads to the Backstage in FOLDER. It shows what it changes, and asks before it writes.
+Adds Agent Workloads to the Backstage in FOLDER. It shows what it will change, and asks first.
 
-  --example          for a first try: example people, templates, and the cluster of \`npm run dev-cluster\`
-  --from SOURCE      vendor (default): the tarballs of \`npm run pack\`, copied to FOLDER/vendor
-                     registry: the package registry of your Backstage
-                     a git address: the branch that \`scripts/release-branch.js\` made, e.g. https://example.com/a.git#release
-  --kubeconfig FILE  account of the portal in your cluster. Default: \${AGENT_WORKLOADS_KUBECONFIG}
-  --approvers REF    who approves. Default: group:default/approvers
-  --yes              writes without a question`;
+To connect a namespace with Argo workflows (run it again to add to the connection, or for another namespace):
+  --connect NAMESPACE  shows its runs, read-only. Uses kubectl, and installs the CRDs and roles if they are missing
+  --owner GROUP        the catalog group that owns its runs, and hears when they fail
+  --approvers GROUP    who approves at its suspend steps. This lets Backstage create and change its Workflows
+  --template NAME[:PARAMETER,...]
+                       a WorkflowTemplate that users can launch, with the parameters that they may set. Repeatable
+  --retry              lets users retry a run from its failed step
+  --context NAME       kubectl's context. Default: the current one
+  --config-only        leaves the packages alone, so FOLDER needn't be a Backstage's source
+
+Other options:
+  --example            for a first try: example people, templates, and the cluster of \`npm run dev-cluster\`
+  --from SOURCE        vendor (default): the tarballs of \`npm run pack\`, copied to FOLDER/vendor
+                       registry: the package registry of your Backstage
+                       a git address: the branch that \`scripts/release-branch.js\` made, e.g. https://example.com/a.git#release
+  --kubeconfig FILE    the backend's credentials for your cluster
+                       Default: its service account's token with --connect, and otherwise \${AGENT_WORKLOADS_KUBECONFIG}
+  --approvers REF      without --connect, the default approvers. Default: group:default/approvers
+  --yes                doesn't ask`;
 
 const OPTIONS = {
   example: { type: 'boolean', default: false },
   from: { type: 'string', default: 'vendor' },
-  kubeconfig: { type: 'string', default: '${AGENT_WORKLOADS_KUBECONFIG}' },
-  approvers: { type: 'string', default: 'group:default/approvers' },
+  kubeconfig: { type: 'string' },
+  approvers: { type: 'string' },
+  connect: { type: 'string' },
+  owner: { type: 'string' },
+  template: { type: 'string', multiple: true },
+  retry: { type: 'boolean' },
+  context: { type: 'string' },
+  'config-only': { type: 'boolean' },
   yes: { type: 'boolean', default: false },
   help: { type: 'boolean', short: 'h', default: false },
 };
@@ -70,22 +99,28 @@ function copiesFor({ from, example }, resolutions) {
   return [...tarballs, ...(example ? examples : [])];
 }
 
-/** The new text of each file that changes. */
-function changesFor(options, resolutions, read) {
+/** True if a copy would change nothing. */
+const isCopied = (source, target) =>
+  fs.statSync(target, { throwIfNoEntry: false })?.isFile() &&
+  fs.readFileSync(source).equals(fs.readFileSync(target));
+
+/** Edits the files that name the packages, and returns what must be copied. */
+function addPackages(app, options) {
+  for (const file of [
+    'packages/app/package.json',
+    'packages/backend/src/index.ts',
+  ]) {
+    if (fs.existsSync(join(app.path, file))) continue;
+    throw new Error(
+      `${app.path} is not the root of a Backstage: there is no ${file}.`,
+    );
+  }
+  const resolutions = resolutionsFrom(options.from);
   const { version } = require(inRoot('plugins/agent-workloads/package.json'));
   const range = `^${version}`;
-  const manifest = JSON.parse(read('packages/backend/package.json'));
+  const manifest = JSON.parse(app.read('packages/backend/package.json'));
   const packages = adoption.backendPackages(manifest);
-  // People keep their section in any of the config files. That of the example must not keep them from a real one.
-  const hasOwn = file =>
-    adoption.hasSection(read(file), 'agentWorkloads') &&
-    !read(file).includes('- name: embedded');
-  const isConfigured =
-    !hasOwn('app-config.yaml') && options.configs.some(hasOwn);
   const pins = { ...resolutions, ...adoption.versionsFor(manifest) };
-  const sections = options.example
-    ? [made(options.embedded, 'npm run dev-cluster'), adoption.PERSON_SECTION]
-    : [adoption.keySection(randomBytes(32).toString('hex'))];
   const changes = {
     'package.json': text => adoption.withResolutions(text, pins),
     'packages/app/package.json': text =>
@@ -94,15 +129,6 @@ function changesFor(options, resolutions, read) {
       adoption.withDependencies(text, packages, range),
     'packages/backend/src/index.ts': text =>
       adoption.withBackendLines(text, packages),
-    ...((options.example || !isConfigured) && {
-      'app-config.yaml': text =>
-        options.example
-          ? adoption.withExample(text)
-          : adoption.withSection(text, adoption.clusterSection(options)),
-      'app-config.local.yaml': text =>
-        sections.reduce(adoption.withSection, text),
-    }),
-    '.gitignore': adoption.withLocalConfigIgnored,
     ...(options.from === 'vendor' && {
       'packages/backend/Dockerfile': adoption.withVendorInImage,
     }),
@@ -110,9 +136,57 @@ function changesFor(options, resolutions, read) {
       '.yarnrc.yml': adoption.withNewVersions,
     }),
   };
-  return Object.entries(changes)
-    .map(([file, change]) => [file, read(file), change(read(file))])
-    .filter(([, before, after]) => before !== after);
+  for (const [file, change] of Object.entries(changes)) app.edit(file, change);
+  const copies = copiesFor(options, resolutions);
+  return copies.every(([from, to]) => isCopied(from, join(app.path, to)))
+    ? []
+    : copies;
+}
+
+/** A plan that leaves the cluster alone. */
+const localPlan = (keys, lines = []) => ({
+  lines,
+  changesCluster: false,
+  secretNames: Object.keys(keys),
+  apply: () => keys,
+});
+
+function planExample(app) {
+  const local = 'app-config.local.yaml';
+  const file = join(readSettings().dataDir, 'backstage.yaml');
+  const embedded = made(file, 'npm run dev-cluster');
+  app.edit('app-config.yaml', adoption.withExample);
+  app.edit(local, text =>
+    [embedded, adoption.PERSON_SECTION].reduce(adoption.withSection, text),
+  );
+  app.ignore('*.local.yaml');
+  const note = `${local} keeps its own section agentWorkloads. To use the embedded cluster, replace it with ${file}.`;
+  return localPlan({}, app.read(local).includes(embedded.trim()) ? [] : [note]);
+}
+
+function planAgents(app, options) {
+  const {
+    kubeconfig = '${AGENT_WORKLOADS_KUBECONFIG}',
+    approvers = 'group:default/approvers',
+  } = options;
+  const configs = app.configFiles.map(file => app.read(file));
+  // People keep their section in any of the config files. That of the example must not keep them from a real one.
+  const isOwn = text =>
+    adoption.hasSection(text, 'agentWorkloads') &&
+    !text.includes('- name: embedded');
+  if (configs.some(isOwn)) return localPlan({});
+  app.edit('app-config.yaml', text =>
+    adoption.withSection(text, buildAgentConfig({ kubeconfig, approvers })),
+  );
+  const hasKey = section =>
+    configs.some(text => new RegExp(`^ +${section}:`, 'm').test(text));
+  return localPlan(generateMissingKeys(hasKey, app.readVariables()));
+}
+
+function planConnection(app, request) {
+  // Only a connection needs the clone's packages, for YAML.
+  made(inRoot('node_modules/yaml/package.json'), 'npm run pack');
+  return require('./lib/connect/planConnection').planConnection(app, request);
 }
 
 /** Shows a difference as `git diff` does. */
@@ -123,7 +197,9 @@ function show([file, before, after], folder) {
     ['-U0', ...labels, join(folder, file), '-'],
     { input: after, encoding: 'utf8' },
   );
-  console.log(before === '' ? `new file ${file}\n${after}` : stdout);
+  const text =
+    before === '' ? `new file ${file}\n${after}` : stdout ?? `change ${file}`;
+  console.log(file.startsWith('app-config') ? maskSecrets(text) : text);
 }
 
 async function agreed() {
@@ -132,7 +208,7 @@ async function agreed() {
     input: process.stdin,
     output: process.stdout,
   });
-  const answer = await terminal.question('Write these changes? (y/N) ');
+  const answer = await terminal.question('Make these changes? (y/N) ');
   terminal.close();
   return /^y(es)?$/i.test(answer.trim());
 }
@@ -164,56 +240,67 @@ async function main() {
     process.exitCode = values.help ? 0 : 2;
     return;
   }
-  const folder = resolve(positionals[0]);
-  for (const file of [
-    'packages/app/package.json',
-    'packages/backend/src/index.ts',
-  ]) {
-    if (fs.existsSync(join(folder, file))) continue;
-    throw new Error(
-      `${folder} is not the root of a Backstage: there is no ${file}.`,
-    );
-  }
-  const read = file => {
-    const path = resolve(folder, file);
-    return fs.existsSync(path) ? fs.readFileSync(path, 'utf8') : '';
-  };
-  const embedded = join(readSettings().dataDir, 'backstage.yaml');
-  const resolutions = resolutionsFrom(values.from);
-  const copies = copiesFor(values, resolutions);
-  const configs = fs
-    .readdirSync(folder)
-    .filter(name => /^app-config.*\.ya?ml$/.test(name));
-  const changes = changesFor(
-    { ...values, embedded, configs },
-    resolutions,
-    read,
-  );
-  for (const change of changes) show(change, folder);
+  const request = parseRequest(values);
+  const app = new AppFolder(resolve(positionals[0]));
+  const copies = values['config-only'] ? [] : addPackages(app, values);
+  let plan;
+  if (request) plan = planConnection(app, request);
+  else plan = values.example ? planExample(app) : planAgents(app, values);
+  const hasSecrets = plan.secretNames.length > 0;
+  if (hasSecrets) app.protectSecrets();
+
+  const changes = app.listChanges();
+  for (const change of changes) show(change, app.path);
   for (const [, target] of copies) console.log(`copy ${target}`);
-  if (changes.length === 0) console.log('No line changes.');
-  const local = 'app-config.local.yaml';
-  const [, , kept = read(local)] =
-    changes.find(([file]) => file === local) ?? [];
-  if (values.example && !kept.includes(read(embedded).trim())) {
+  if (hasSecrets)
     console.log(
-      `${local} keeps its own section agentWorkloads. To use the embedded cluster, replace it with ${embedded}.`,
+      `save in ${SECRETS_FILE}, which only you can read: ${plan.secretNames.join(
+        ', ',
+      )}`,
     );
-  }
-  if (!values.yes && !(await agreed())) {
-    console.log('Nothing was written. With --yes, there is no question.');
+  console.log(['', ...plan.lines, ''].join('\n'));
+  const writes = hasSecrets || changes.length + copies.length > 0;
+  if (!writes && !plan.changesCluster) {
+    console.log('Nothing to change.');
     return;
   }
-  if (copies.length > 0) copyAll(copies, folder);
-  for (const [file, , after] of changes) {
-    fs.writeFileSync(join(folder, file), after);
+  if (!values.yes && !(await agreed())) {
+    console.log(
+      'Nothing was written or applied. With --yes, there is no question.',
+    );
+    if (request) process.exitCode = 1;
+    return;
   }
-  const app = JSON.parse(read('packages/app/package.json'));
-  const config = ['app-config.local.yaml', 'app-config.yaml'].map(read);
-  console.log(`${adoption.linesForApp(app, config.join('\n'), fieldNames())}
-Next, in ${folder}:
+  try {
+    const secrets = plan.apply();
+    if (copies.length > 0) copyAll(copies, app.path);
+    app.save(secrets);
+  } catch (error) {
+    throw new Error(
+      `${error.message}\nFix the cause, and run this command again to finish.`,
+    );
+  }
+  if (hasSecrets)
+    console.log(
+      `Back up ${SECRETS_FILE}, and give its variables to your production backend.`,
+    );
+  if (values['config-only'])
+    console.log(
+      'Restart Backstage with this config, and check its Setup page.',
+    );
+  else printNextSteps(app);
+}
+
+function printNextSteps(app) {
+  const manifest = JSON.parse(app.read('packages/app/package.json'));
+  const config = ['app-config.local.yaml', 'app-config.yaml'].map(file =>
+    app.read(file),
+  );
+  const lines = adoption.linesForApp(manifest, config.join('\n'), fieldNames());
+  console.log(`${describeNotifications(app)}${lines}
+Next, in ${app.path}:
   yarn install
-  yarn start
+  ${getStartCommand(app)}
 Then open ${adoption.addressOfApp(
     config,
   )}/agent-workloads/setup. It says what is missing.`);

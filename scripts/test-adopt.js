@@ -1,8 +1,9 @@
 'use strict';
 /**
- * `npm run test:adopt`: makes a new Backstage outside the checkout, and follows docs/how-to/add-approvals.md and
- * connect-a-namespace.md on the real cluster. It takes about 10 minutes, so `npm test` leaves it out.
+ * `npm run test:adopt`: makes a new Backstage outside the checkout, and follows the five commands of
+ * docs/how-to/install.md on the real cluster. They clone the last commit. It takes over 10 minutes, so `npm test` leaves it out.
  *
+ *   --by-hand             follow add-approvals.md and connect-a-namespace.md instead
  *   --from SOURCE         follow add-to-backstage.md on the embedded cluster instead. SOURCE is vendor, git or registry
  *   --create-app VERSION  each release of Backstage has its own
  *   --latest              raise the app's Backstage packages to their latest versions first
@@ -67,9 +68,73 @@ function withYarn(env, folder) {
 const requireTypeScript = file =>
   require('tsx/cjs/api').require(inRoot(file), __filename);
 
-/** Follows add-approvals.md and connect-a-namespace.md in an installed app, on a cluster that has nothing but Argo. */
-async function addApprovals({ folder, env, command, ...context }) {
-  const { tools, settings, signal, isLatest } = context;
+/** Gives `work` a terminal in the app's folder, and a cluster that has nothing but Argo. */
+async function onNewCluster({ folder, env, command, ...context }, work) {
+  const { tools, settings, signal } = context;
+  const dir = cluster.clusterDir();
+  cluster.claimCluster();
+  if (cluster.isRunning())
+    throw new Error(
+      'This needs a new cluster. Run `npm run cluster:down` first.',
+    );
+  await cluster.fetchTools(context);
+  await cluster.clusterDown({ tools, wipe: true });
+  try {
+    await cluster.clusterUp({ ...context, last: 'argo.sh' });
+    env.KUBECONFIG = cluster.kubeconfigOf(dir);
+    env.PATH = [join(dir, 'bin'), env.PATH].join(delimiter);
+    const adopter = {
+      folder,
+      shell: script =>
+        step(script.split('\n')[0], () =>
+          command(['bash', '-ec', script], folder),
+        ),
+      confirm: script =>
+        step(script.split('\n')[0], () =>
+          runInTerminal(script, {
+            question: '(y/N)',
+            answer: 'y',
+            cwd: folder,
+            env,
+          }),
+        ),
+      whileRunning: (script, use) =>
+        withPortal(
+          {
+            folder,
+            ports: PORTS,
+            person: 'guest',
+            script,
+            env,
+            settings,
+            signal,
+          },
+          urls => step('using it', () => use(urls)),
+        ),
+    };
+    await work(adopter, join(dir, 'chromium/chrome.sh'));
+  } finally {
+    await cluster.clusterDown({ tools, wipe: true });
+  }
+}
+
+/** Follows install.md. */
+async function connectWithScript(context) {
+  const pictures = inRoot('.agent-workloads');
+  fs.mkdirSync(pictures, { recursive: true });
+  await onNewCluster(context, (adopter, chrome) =>
+    requireTypeScript('e2e/adopt/followFiveCommands.ts').followFiveCommands(
+      adopter,
+      { chrome, pictures, repository: root },
+    ),
+  );
+  const picture = join(pictures, 'adopted-gate.png');
+  return { lines: changedLines(context.folder), picture };
+}
+
+/** Follows add-approvals.md and connect-a-namespace.md in an installed app. */
+async function addApprovals(context) {
+  const { folder, command, isLatest } = context;
   const read = name => fs.readFileSync(join(folder, name), 'utf8');
   const { resolutions } = require(inRoot('package.json'));
   // A new app doesn't start without these, whatever plugins it has.
@@ -87,41 +152,9 @@ async function addApprovals({ folder, env, command, ...context }) {
   await command(['git', 'add', '--all'], folder);
   const lockfile = read('yarn.lock');
   const picture = inRoot('.agent-workloads/adopted-gate.png');
-  const dir = cluster.clusterDir();
-  cluster.claimCluster();
-  if (cluster.isRunning())
-    throw new Error(
-      'This needs a new cluster. Run `npm run cluster:down` first.',
-    );
-  await cluster.fetchTools(context);
-  await cluster.clusterDown({ tools, wipe: true });
-  try {
-    await cluster.clusterUp({ ...context, last: 'argo.sh' });
-    env.KUBECONFIG = cluster.kubeconfigOf(dir);
-    env.PATH = [join(dir, 'bin'), env.PATH].join(delimiter);
+  await onNewCluster(context, async (adopter, chrome) => {
     await command(['npx', 'tsx', 'scripts/release/main.ts', 'files']);
     fs.cpSync(inRoot('dist/release'), folder, { recursive: true });
-    const chrome = join(dir, 'chromium/chrome.sh');
-    const adopter = {
-      folder,
-      shell: script =>
-        step(script.split('\n')[0], () =>
-          command(['bash', '-ec', script], folder),
-        ),
-      whileRunning: (script, work) =>
-        withPortal(
-          {
-            folder,
-            ports: PORTS,
-            person: 'guest',
-            script,
-            env,
-            settings,
-            signal,
-          },
-          urls => step('using it', () => work(urls)),
-        ),
-    };
     await requireTypeScript('e2e/adopt/followGuide.ts').followGuide(
       fs.readFileSync(inRoot('docs/how-to/add-approvals.md'), 'utf8'),
       adopter,
@@ -131,9 +164,7 @@ async function addApprovals({ folder, env, command, ...context }) {
       adopter,
       { chrome, picture: inRoot('.agent-workloads/connected-gate.png') },
     );
-  } finally {
-    await cluster.clusterDown({ tools, wipe: true });
-  }
+  });
   const copies = requireTypeScript(
     'e2e/adopt/backstageVersions.ts',
   ).findSecondCopies(lockfile, read('yarn.lock'));
@@ -172,7 +203,8 @@ async function test(options, temporary, signal) {
     return run(program, args, { env, cwd, logFile, signal });
   };
   try {
-    await step('packing', () => command(guided('npm run pack')));
+    if (options.from || options['by-hand'])
+      await step('packing', () => command(guided('npm run pack')));
     const { from, config } = await step(`offering packages by ${source}`, () =>
       SOURCES[source]({
         folder: temporary,
@@ -218,7 +250,8 @@ async function test(options, temporary, signal) {
     };
     if (!options.from) {
       const context = { tools, settings, signal, isLatest: options.latest };
-      return await addApprovals({ ...context, folder, env, command });
+      const follow = options['by-hand'] ? addApprovals : connectWithScript;
+      return await follow({ ...context, folder, env, command });
     }
     await step('starting the cluster', async () => {
       const [npm, ...args] = guided('npm run dev-cluster');
@@ -270,6 +303,7 @@ async function main() {
   const { values } = parseArgs({
     options: {
       from: { type: 'string' },
+      'by-hand': { type: 'boolean', default: false },
       latest: { type: 'boolean', default: false },
       locked: { type: 'boolean', default: false },
       'create-app': { type: 'string', default: '0.9.2' },

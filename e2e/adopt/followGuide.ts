@@ -10,14 +10,17 @@ type Urls = { pages: string; backend: string };
 export interface Adopter {
   folder: string;
   shell(script: string): Promise<string>;
+  /** Runs a command in a terminal, and answers its question with yes. */
+  confirm(script: string): Promise<string>;
   /** Runs a command that starts Backstage, for as long as the work takes. */
   whileRunning<T>(script: string, work: (urls: Urls) => Promise<T>): Promise<T>;
 }
 
-/** Waits until Setup mentions `text`, and reports no problem. */
+/** Waits until Setup mentions `text`, and reports no problem. With `strict`, a warning is one too. */
 export async function untilSetupPasses(
   backend: string,
   text: string,
+  { strict = false } = {},
 ): Promise<void> {
   const { client } = await Person.signIn(backend, '', 'guest');
   // A person is slower than the catalog and the caches.
@@ -26,6 +29,7 @@ export async function untilSetupPasses(
     const checks = sections.flatMap(({ lines }) => lines);
     // What pods need is checked only with a provisioner.
     expect(checks.filter(each => !each.healthy && !each.unchecked)).toEqual([]);
+    if (strict) expect(checks.filter(each => each.warning)).toEqual([]);
     expect(JSON.stringify(sections)).toContain(text);
   }).toPass({ timeout: 120_000 });
 }

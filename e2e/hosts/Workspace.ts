@@ -70,13 +70,14 @@ export class Workspace {
     return tarballs;
   }
 
-  /** Runs the commands of the RHDH guide, and returns the folder of the tarballs. */
+  /** Runs the RHDH guide's commands for the export, and returns the folder of the tarballs. */
   async exportPlugins(): Promise<string> {
     const tarballs = join(await this.packPlugins(), 'hub');
     if (existsSync(tarballs)) return tarballs;
     const script = readCodeBlocks('how-to/red-hat-developer-hub.md', 'sh')
+      // The others need a cluster. The installer's tests run its command.
+      .filter(code => /rhdh-cli|dist-dynamic/.test(code))
       .join('')
-      .replace(/^npm run pack.*$/m, '')
       .replace(/(?<=\/cli@)\S+/, version =>
         chooseVersion('@red-hat-developer-hub/cli', version),
       );

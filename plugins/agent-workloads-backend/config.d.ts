@@ -618,8 +618,8 @@ export interface Config {
      */
     signing?: {
       /**
-       * The private key for the signed records of gates: an ECDSA P-256 key in PEM format (PKCS#8).
-       * It takes precedence over `keyFile`.
+       * The private key for the signed records of gates: an ECDSA P-256 key in PEM format (PKCS#8),
+       * which can be Base64-encoded to fit on one line. It takes precedence over `keyFile`.
        * @visibility secret
        */
       key?: string;

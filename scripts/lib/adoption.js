@@ -102,12 +102,6 @@ function withVendorInImage(text) {
     : insertAt(text, at, 'COPY --chown=node:node vendor ./vendor\n');
 }
 
-/** The local config has secrets. */
-const withLocalConfigIgnored = text =>
-  /^\*\.local\.yaml$/m.test(text)
-    ? text
-    : `${text.trimEnd()}\n*.local.yaml\n`.trimStart();
-
 /** New portals refuse versions of the last days, except those of this list. */
 function withNewVersions(text) {
   if (!/^npmMinimalAgeGate:/m.test(text) || text.includes('@agent-workloads')) {
@@ -150,32 +144,6 @@ function withExample(text) {
     EXAMPLE.replace(/^(?=.)/gm, indent),
   );
 }
-
-/** The section for a real cluster. Secrets come from variables. */
-const clusterSection = ({ kubeconfig, approvers }) => `agentWorkloads:
-  clusters:
-    - name: production
-      kubeconfig: ${kubeconfig}
-  namespaceSelector: agent-workloads.io/environment=true
-  integrity:
-    key: \${AGENT_WORKLOADS_INTEGRITY_KEY} # the same for all replicas; keep it
-  approvalFloor: # nobody can launch with weaker terms
-    threshold: '0.95'
-    opaPolicy: strict
-  defaults:
-    approvers: [${approvers}]
-  artifacts:
-    s3:
-      endpoint: \${AGENT_WORKLOADS_S3_ENDPOINT}
-      accessKeyId: \${AGENT_WORKLOADS_S3_ACCESS_KEY}
-      secretAccessKey: \${AGENT_WORKLOADS_S3_SECRET_KEY}
-      forcePathStyle: true
-`;
-
-const keySection = key => `agentWorkloads:
-  integrity:
-    key: ${key}
-`;
 
 /** Backstage's guest is one of the example people. */
 const PERSON_SECTION = `auth:
@@ -232,13 +200,10 @@ module.exports = {
   hasSection,
   linesForApp,
   backendPackages,
-  clusterSection,
-  keySection,
   versionsFor,
   withBackendLines,
   withDependencies,
   withExample,
-  withLocalConfigIgnored,
   withNewVersions,
   withResolutions,
   withSection,

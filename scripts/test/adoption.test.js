@@ -80,7 +80,7 @@ describe('what changes in a Backstage', () => {
   }
 
   it('adds a section once, and never touches the own one', () => {
-    const section = adoption.keySection('k');
+    const section = 'agentWorkloads:\n  integrity: { key: k }\n';
     const after = twice(text => adoption.withSection(text, section), 'a: 1\n');
     assert.deepEqual(parse(after), {
       a: 1,

@@ -42,6 +42,12 @@ it('publishes retired keys after the current one', () => {
   ]);
 });
 
+it('takes a key in Base64, which fits on one line', () => {
+  const pem = generatePrivateKey();
+  const line = Buffer.from(pem).toString('base64');
+  expect(new Signer(line).keys).toEqual(new Signer(pem).keys);
+});
+
 it('makes a key once, if the config says so', () => {
   const folder = mkdtempSync(join(tmpdir(), 'signing-'));
   const config = {

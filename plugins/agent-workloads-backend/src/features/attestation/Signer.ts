@@ -89,7 +89,10 @@ function readPem(
 ): KeyObject {
   let key: KeyObject | undefined;
   try {
-    key = read(pem);
+    // Files of environment variables can't hold line breaks.
+    key = read(
+      pem.includes('-----') ? pem : Buffer.from(pem, 'base64').toString(),
+    );
   } catch {
     // The check below reports the expected format.
   }

@@ -1,0 +1,78 @@
+// @ts-check
+'use strict';
+const { spawnSync } = require('node:child_process');
+
+/**
+ * @typedef {{ kind: string, name: string, namespace?: string }} Subject
+ * @typedef {object} KubeObject
+ * @property {string} kind
+ * @property {{ name: string, namespace?: string, labels?: Record<string, string> }} metadata
+ * @property {Subject[]} [subjects]
+ * @property {{ name: string }} [roleRef]
+ * @property {Record<string, string>} [data]
+ */
+
+/** @type {(purpose: string, args: string[], input?: string) => string} */
+function runKubectl(purpose, args, input) {
+  const { error, status, stdout, stderr } = spawnSync('kubectl', args, {
+    input,
+    encoding: 'utf8',
+    maxBuffer: Infinity,
+  });
+  if (status === null && error)
+    throw new Error(
+      `Failed to run kubectl (${error.message}). Install it, or add it to the PATH: https://kubernetes.io/docs/tasks/tools/`,
+    );
+  if (status === 0) return stdout;
+  const hint = /forbidden/i.test(stderr)
+    ? "\nUse a cluster administrator's context, which you can choose with --context."
+    : '';
+  throw new Error(`Failed to ${purpose}:\n${stderr.trim()}${hint}`);
+}
+
+/** Stays with the context that it shows, even if somebody switches the current one meanwhile. */
+class Kubectl {
+  /** @param {string} [context] */
+  constructor(context) {
+    // Without --raw and --flatten, kubectl leaves out the CA.
+    const { clusters, 'current-context': current } = JSON.parse(
+      runKubectl("read kubectl's context", [
+        ...['config', 'view', '--minify', '--raw', '--flatten', '-o', 'json'],
+        ...(context ? [`--context=${context}`] : []),
+      ]),
+    );
+    const [{ cluster }] = clusters;
+    /** @type {string} */
+    this.context = context ?? current;
+    /** @type {string} */
+    this.server = cluster.server;
+    /** @type {string | undefined} */
+    this.caData = cluster['certificate-authority-data'];
+    this.skipsTlsCheck = Boolean(cluster['insecure-skip-tls-verify']);
+  }
+
+  /** @type {(purpose: string, args: string[], input?: string) => string} */
+  run(purpose, args, input) {
+    return runKubectl(purpose, [...args, `--context=${this.context}`], input);
+  }
+
+  /** @type {(kind: string, name: string, namespace?: string) => KubeObject | undefined} */
+  get(kind, name, namespace) {
+    const text = this.run(`read the ${kind} ${name} from ${this.server}`, [
+      ...['get', kind, name, '--ignore-not-found', '-o', 'json'],
+      ...(namespace ? [`--namespace=${namespace}`] : []),
+    ]);
+    return text.trim() ? JSON.parse(text) : undefined;
+  }
+
+  /** @type {(objects: KubeObject[], flags: string[]) => void} */
+  apply(items, flags) {
+    this.run(
+      `apply the manifests to ${this.server}`,
+      ['apply', ...flags, '-f', '-'],
+      JSON.stringify({ apiVersion: 'v1', kind: 'List', items }),
+    );
+  }
+}
+
+module.exports = { Kubectl };

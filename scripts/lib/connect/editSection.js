@@ -1,0 +1,72 @@
+// @ts-check
+'use strict';
+const { isMap, parseDocument, visit } = require('yaml');
+
+/** @type {(line: string) => string} */
+const ignoreSpacing = line => line.replace(/(?<=\S) +/g, '');
+
+/** @type {(document: import('yaml').Document) => string[]} */
+function listComments(document) {
+  /** @type {Array<string | null | undefined>} */
+  const comments = [];
+  visit(document, {
+    Node(_, node) {
+      comments.push(node.commentBefore, node.comment);
+    },
+  });
+  return comments.flatMap(comment => comment?.split('\n') ?? []);
+}
+
+/**
+ * Edits one top-level section of a YAML file, and adds it if it is missing. The rest of the file stays as it is, and so
+ * do the section's comments. `sample` has the preferred spelling of new lines.
+ * @type {(text: string, key: string, edit: (document: import('yaml').Document) => void, sample?: string) => string}
+ */
+function editSection(text, key, edit, sample = '') {
+  const plain = text.replaceAll('\r\n', '\n').replace(/[^\n]$/, '$&\n');
+  // It ends with its last indented line, because the comments after that may introduce the next section.
+  const match = new RegExp(
+    `(?<=^\uFEFF?)['"]?${key}['"]? *:.*\\n(?:(?:[ \\t]*(?:#.*)?\\n)* +\\S.*\\n)*`,
+    'm',
+  ).exec(plain);
+  const section = match?.[0] ?? '';
+  const document = parseDocument(section);
+  const comments = listComments(document);
+  const value = document.get(key);
+  if (!isMap(value) || value.items.length === 0)
+    document.set(key, document.createNode({}));
+  const before = JSON.stringify(document.contents);
+  edit(document);
+  if (JSON.stringify(document.contents) === before) return text;
+
+  // The library pads either all brackets or none, so unchanged lines get their own spelling back.
+  const spellings = new Map(
+    `${sample}${section}`.split('\n').map(line => [ignoreSpacing(line), line]),
+  );
+  const printed = document
+    .toString({
+      indent: /^ +(?=[^\s#])/m.exec(section)?.[0].length ?? 2,
+      indentSeq: !/^( +)\w+:.*\n\1- /m.test(section),
+      flowCollectionPadding: false,
+      lineWidth: 0,
+      singleQuote: true,
+      verifyAliasOrder: false,
+    })
+    .replace(/.+/g, line => spellings.get(ignoreSpacing(line)) ?? line);
+  // The comments of a value that was replaced move to the end.
+  const edited = comments
+    .filter(comment => comment && !printed.includes(`#${comment}`))
+    .reduce((all, comment) => `${all}  #${comment}\n`, printed);
+  const result = match
+    ? plain.slice(0, match.index) +
+      edited +
+      plain.slice(match.index + section.length)
+    : `${plain}${plain && '\n'}${edited}`;
+  if (parseDocument(result).errors.length > 0)
+    throw new Error(
+      `Can't add to the section ${key} without breaking the file. See docs/how-to/connect-a-namespace.md to connect the namespace by hand.`,
+    );
+  return text.includes('\r\n') ? result.replaceAll('\n', '\r\n') : result;
+}
+
+module.exports = { editSection };

@@ -1,0 +1,203 @@
+// @ts-check
+'use strict';
+/** What a connection changes in a Backstage's config files. */
+const { isMap, isScalar, parseDocument } = require('yaml');
+const { editSection } = require('./editSection');
+const { buildBaseConfig, readGuideBlock } = require('./guideConfig');
+const { KEYS } = require('./secrets');
+const { withConnection } = require('./withConnection');
+
+/**
+ * @typedef {InstanceType<typeof import('./AppFolder').AppFolder>} AppFolder
+ * @typedef {import('./parseRequest').Request} Request
+ * @typedef {{ name: string, url?: string, context?: string, serviceAccountToken?: string }} Cluster
+ * @typedef {{ namespace: string, cluster?: string, readOnly?: boolean }} Entry
+ * @typedef {{ clusters?: Cluster[], connectedNamespaces?: Entry[] } & Record<string, unknown>} Section
+ * @typedef {{ agentWorkloads?: Section, backend?: { database?: { connection?: unknown } } }} Config
+ */
+
+const MAIN = 'app-config.yaml';
+const LOCAL = 'app-config.local.yaml';
+const BY_HAND = 'See docs/how-to/connect-a-namespace.md.';
+
+/** @type {(app: AppFolder, file: string) => Config} */
+function readConfig(app, file) {
+  const document = parseDocument(app.read(file));
+  const [error] = document.errors;
+  // The library's message quotes the lines, which may have secrets.
+  if (error)
+    throw new Error(
+      `${file} is not valid YAML, at line ${error.linePos?.[0].line} (${error.code}).`,
+    );
+  return document.toJS() ?? {};
+}
+
+/**
+ * The files that set a key of our section. Those that `yarn start` reads come first, in the order of their precedence.
+ * @type {(app: AppFolder, key: string) => string[]}
+ */
+const listFilesWith = (app, key) =>
+  [...new Set([LOCAL, MAIN, ...app.configFiles])].filter(
+    file => readConfig(app, file).agentWorkloads?.[key],
+  );
+
+/** @type {(app: AppFolder, key: string) => Section} */
+function readSectionWith(app, key) {
+  const [file = MAIN] = listFilesWith(app, key);
+  return readConfig(app, file).agentWorkloads ?? {};
+}
+
+/** @type {(app: AppFolder) => void} */
+function assertEditable(app) {
+  for (const file of app.configFiles) {
+    const section = readConfig(app, file).agentWorkloads;
+    const { clusters, connectedNamespaces } = section ?? {};
+    const lists = [clusters ?? [], connectedNamespaces ?? []];
+    if (section?.$include || !lists.every(Array.isArray))
+      throw new Error(
+        `${file} takes agentWorkloads or its lists from somewhere else, so connect the namespace by hand. ${BY_HAND}`,
+      );
+    if (file === LOCAL && clusters?.some(({ name }) => name === 'embedded'))
+      throw new Error(
+        `${file} has the example's cluster, which would hide yours. Remove its section agentWorkloads, and run this command again.`,
+      );
+  }
+}
+
+/**
+ * A new installation gets the guide's config, and an existing one only the keys for sealing and signing that it lacks.
+ * @type {(app: AppFolder, request: Request) => void}
+ */
+function addBaseConfig(app, { kubeconfig }) {
+  const [existing] = listFilesWith(app, 'clusters');
+  const base = buildBaseConfig({ kubeconfig });
+  const section = parseDocument(base).get('agentWorkloads');
+  /** @type {(key: string) => boolean} */
+  const isMissing = key =>
+    listFilesWith(app, key).length === 0 &&
+    (key !== 'namespaceSelector' || isMissing('namespaces')) &&
+    (!existing || KEYS.some(one => one.section === key));
+  const pairs = (isMap(section) ? section.items : []).filter(({ key }) =>
+    isMissing(String(key)),
+  );
+  /** @type {(document: import('yaml').Document) => void} */
+  const addPairs = document => {
+    for (const { key, value } of pairs)
+      if (isScalar(key)) document.setIn(['agentWorkloads', key.value], value);
+  };
+  app.edit(existing ?? MAIN, text =>
+    editSection(text, 'agentWorkloads', addPairs, base),
+  );
+}
+
+/**
+ * A new app forgets its database at each restart, and with it the archive of runs.
+ * @type {(app: AppFolder) => void}
+ */
+function keepDatabase(app) {
+  const [local, main] = [LOCAL, MAIN].map(
+    file => readConfig(app, file).backend?.database?.connection,
+  );
+  if (local || main !== ':memory:') return;
+  const block = readGuideBlock('backend');
+  const path = ['backend', 'database', 'connection'];
+  const connection = parseDocument(block).getIn(path);
+  /** @type {(document: import('yaml').Document) => void} */
+  const addConnection = document => {
+    if (!document.getIn(['backend', 'database']))
+      document.deleteIn(['backend', 'database']);
+    document.setIn(path, connection);
+  };
+  app.edit(LOCAL, text => editSection(text, 'backend', addConnection, block));
+  app.ignore('*.local.yaml');
+  app.ignore('.cache/');
+}
+
+/** @type {(text: string | undefined, variables: import('./secrets').Variables) => string | undefined} */
+const resolveUrl = (text, variables) =>
+  typeof text === 'string'
+    ? text
+        .replace(/\$\{(\w+)\}/g, (_, name) => variables[name] ?? '')
+        .replace(/\/$/, '')
+    : undefined;
+
+/** @type {(clusters: Cluster[], app: AppFolder, kubectl: { context: string, server: string }) => Cluster} */
+function chooseCluster(clusters, app, { context, server }) {
+  const variables = app.readVariables();
+  const cluster =
+    clusters.find(
+      ({ url }) => resolveUrl(url, variables) === resolveUrl(server, {}),
+    ) ??
+    clusters.find(one => [one.context, one.name].includes(context)) ??
+    (clusters.length === 1 ? clusters[0] : undefined);
+  if (!cluster)
+    throw new Error(
+      `No entry of agentWorkloads.clusters has the url ${server}, or the name or context ${context}. Choose another --context, or connect the namespace by hand. ${BY_HAND}`,
+    );
+  return cluster;
+}
+
+/**
+ * Edits the config in `app`, and returns what the rest of the plan depends on.
+ * @type {(app: AppFolder, request: Request, kubectl: { context: string, server: string }) =>
+ *   { cluster: Cluster, isNew: boolean, isReadOnly: boolean, notes: string[] }}
+ */
+function planConfig(app, request, kubectl) {
+  const { namespace } = request;
+  const isNew = listFilesWith(app, 'clusters').length === 0;
+  addBaseConfig(app, request);
+  if (isNew) keepDatabase(app);
+  const { clusters = [] } = readSectionWith(app, 'clusters');
+  const cluster = chooseCluster(clusters, app, kubectl);
+
+  // Backstage doesn't merge lists, so the entry must join the others.
+  const [listFile, ...otherLists] = listFilesWith(app, 'connectedNamespaces');
+  const file = listFile ?? listFilesWith(app, 'clusters')[0] ?? MAIN;
+  const entries =
+    readConfig(app, file).agentWorkloads?.connectedNamespaces ?? [];
+  const entry = entries.find(
+    one =>
+      one.namespace === namespace &&
+      (one.cluster ?? cluster.name) === cluster.name,
+  );
+  if (!entry && !request.owner)
+    throw new Error(
+      `Add --owner GROUP, the group in the catalog that owns the runs of ${namespace}.`,
+    );
+  const isReadOnly = !request.approvers && (!entry || Boolean(entry.readOnly));
+  if (isReadOnly && (request.retry || request.templates.length > 0))
+    throw new Error(
+      '--template and --retry need a connection that can write. Add --approvers GROUP, the group that decides at its gates.',
+    );
+  app.edit(file, text =>
+    withConnection(text, request, {
+      index: entry ? entries.indexOf(entry) : entries.length,
+      cluster: clusters.length > 1 ? cluster.name : undefined,
+    }),
+  );
+
+  const notes = otherLists.map(
+    other =>
+      `${other} has its own connectedNamespaces. Copy the entry from ${file} if you need it there.`,
+  );
+  const pattern = entries.find(one =>
+    new RegExp(
+      `^${String(one.namespace)
+        .replace(/[^\w*-]/g, '')
+        .replaceAll('*', '.*')}$`,
+    ).test(namespace),
+  );
+  if (!entry && pattern?.namespace.includes('*'))
+    notes.push(
+      `For ${namespace}, the new entry replaces that of ${pattern.namespace}, with its approvers and rules.`,
+    );
+  return { cluster, isNew, isReadOnly, notes };
+}
+
+module.exports = {
+  assertEditable,
+  listFilesWith,
+  planConfig,
+  readSectionWith,
+  resolveUrl,
+};

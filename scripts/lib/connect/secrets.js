@@ -1,0 +1,82 @@
+// @ts-check
+'use strict';
+/** The variables that the config refers to, and the file that has their values. */
+const { generateKeyPairSync, randomBytes } = require('node:crypto');
+
+/** Yarn 4 loads this file for every command, so `yarn start` needs no other step. */
+const SECRETS_FILE = '.env.yarn';
+
+/** @typedef {Record<string, string | undefined>} Variables */
+
+/** Each value is one word, so that a shell, Docker and `kubectl create secret --from-env-file` read the file too. */
+const KEYS = [
+  {
+    section: 'integrity',
+    name: 'AGENT_WORKLOADS_INTEGRITY_KEY',
+    generate: () => randomBytes(32).toString('hex'),
+  },
+  {
+    section: 'signing',
+    name: 'AGENT_WORKLOADS_SIGNING_KEY',
+    generate: () =>
+      Buffer.from(
+        generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey.export({
+          type: 'pkcs8',
+          format: 'pem',
+        }),
+      ).toString('base64'),
+  },
+];
+
+/**
+ * Reads the variables that have a value. Of a value with several lines, it returns the first.
+ * @type {(text: string) => Variables}
+ */
+const parseVariables = text =>
+  Object.fromEntries(
+    [
+      ...text.matchAll(
+        /^\s*(?:export +)?(\w+) *= *['"]?((?:(?<=['"])\s*)?[^\s'"#][^\r\n'"]*)/gm,
+      ),
+    ].map(([, name, value = '']) => [name, value.replace(/ #.*/, '').trim()]),
+  );
+
+/**
+ * A key that the config already mentions exists somewhere, perhaps only in production, so it is never generated.
+ * @type {(isConfigured: (section: string) => boolean, known: Variables) => Variables}
+ */
+const generateMissingKeys = (isConfigured, known) =>
+  Object.fromEntries(
+    KEYS.filter(
+      ({ section, name }) => !isConfigured(section) && !known[name],
+    ).map(({ name, generate }) => [name, generate()]),
+  );
+
+/** @type {(text: string, variables: Variables) => string} */
+function withVariables(text, variables) {
+  return Object.entries(variables).reduce((before, [name, value]) => {
+    const line = new RegExp(`^ *(?:export +)?${name} *=.*`, 'gm');
+    return line.test(before)
+      ? before.replace(line, () => `${name}=${value}`)
+      : `${before.replace(/[^\n]$/, '$&\n')}${name}=${value}\n`;
+  }, text);
+}
+
+/**
+ * Hides the literal secrets in a config file's lines.
+ * @type {(text: string) => string}
+ */
+const maskSecrets = text =>
+  text.replace(
+    /^(.*?(?:key|token|secret|password)['"]?: +)(?!\$\{)\S.*/gim,
+    '$1(hidden)',
+  );
+
+module.exports = {
+  KEYS,
+  SECRETS_FILE,
+  generateMissingKeys,
+  maskSecrets,
+  parseVariables,
+  withVariables,
+};

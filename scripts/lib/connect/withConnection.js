@@ -1,0 +1,73 @@
+// @ts-check
+'use strict';
+const { isMap, isScalar, isSeq, visit } = require('yaml');
+const { editSection } = require('./editSection');
+
+/** @typedef {import('./parseRequest').Request} Request */
+
+const LIST = ['agentWorkloads', 'connectedNamespaces'];
+
+/**
+ * Adds what the request names to the namespace's entry, or to a new one at the end of the list. It removes no template, and never
+ * makes an entry read-only again, because that takes steps in the cluster first.
+ * @type {(text: string, request: Request, place: { index: number, cluster?: string }) => string}
+ */
+const withConnection = (text, request, { index, cluster }) =>
+  editSection(text, 'agentWorkloads', document => {
+    const { namespace, owner, approvers, templates } = request;
+    /** @type {(value: unknown) => unknown} */
+    const toNode = value => {
+      const node = document.createNode(value);
+      visit(node, {
+        Seq(_, list) {
+          list.flow = true;
+        },
+      });
+      return node;
+    };
+    /** @type {(path: unknown[], value: unknown) => void} */
+    const append = (path, value) => {
+      const list = document.getIn(path);
+      if (isSeq(list) && list.items.length > 0) list.add(toNode(value));
+      else document.setIn(path, document.createNode([toNode(value)]));
+    };
+    /** @type {(path: unknown[], value: unknown) => void} */
+    const set = (path, value) => {
+      const old = document.getIn(path, true);
+      if (!value || JSON.stringify(old) === JSON.stringify(value)) return;
+      const node = toNode(value);
+      if (isScalar(old) || isSeq(old))
+        Object.assign(Object(node), { comment: old.comment });
+      document.setIn(path, node);
+    };
+
+    const path = [...LIST, index];
+    if (!document.hasIn(path))
+      append(LIST, { namespace, cluster, owner, readOnly: true });
+    const entry = document.getIn(path);
+    if (!isMap(entry))
+      throw new Error(
+        `The entry of ${namespace} is a YAML alias, so change it by hand.`,
+      );
+    set([...path, 'owner'], owner);
+    set([...path, 'approvers'], approvers);
+    if (approvers && entry.get('readOnly')) {
+      // A read-only connection shows all runs, and should go on doing so.
+      const pair = entry.items.find(({ key }) => String(key) === 'readOnly');
+      if (entry.has('showAllRuns')) entry.delete('readOnly');
+      else if (isScalar(pair?.key)) pair.key.value = 'showAllRuns';
+    }
+    for (const template of templates) {
+      /** @type {Array<string | { name: string }>} */
+      const listed = entry.toJSON().templates ?? [];
+      const at = listed.findIndex(
+        one => (typeof one === 'string' ? one : one.name) === template.name,
+      );
+      if (at < 0) append([...path, 'templates'], template);
+      else if (typeof listed[at] !== 'string')
+        set([...path, 'templates', at, 'parameters'], template.parameters);
+      else if (template.parameters) set([...path, 'templates', at], template);
+    }
+  });
+
+module.exports = { withConnection };

@@ -1,0 +1,357 @@
+'use strict';
+const assert = require('node:assert/strict');
+const { execFileSync, spawnSync } = require('node:child_process');
+const { createPrivateKey } = require('node:crypto');
+const fs = require('node:fs');
+const { tmpdir } = require('node:os');
+const { delimiter, dirname, join } = require('node:path');
+const { afterEach, beforeEach, test } = require('node:test');
+const { parse } = require('yaml');
+const { AppFolder } = require('../lib/connect/AppFolder');
+const { readGuideBlock } = require('../lib/connect/guideConfig');
+const { parseRequest } = require('../lib/connect/parseRequest');
+const { planConfig } = require('../lib/connect/planConfig');
+const {
+  generateMissingKeys,
+  parseVariables,
+} = require('../lib/connect/secrets');
+const { inRoot } = require('../lib/settings');
+
+const PORTAL = 'agent-workloads-portal';
+const SYSTEM = 'agent-workloads-system';
+const CRD = 'agentworkloads.agent-workloads.io';
+const TOKEN = 'the-token-of-the-backend';
+const CONNECT = '--connect team-a --owner platform';
+const ACCOUNT = { kind: 'ServiceAccount', name: PORTAL, namespace: SYSTEM };
+const object = (kind, name, rest) => ({ kind, metadata: { name }, ...rest });
+const MANIFESTS = [
+  object('CustomResourceDefinition', CRD),
+  object('ClusterRoleBinding', PORTAL, { subjects: [ACCOUNT] }),
+  ...['read-only', 'connected', 'retry'].map(role =>
+    object('ClusterRole', `${PORTAL}-${role}`),
+  ),
+  {
+    kind: 'Secret',
+    metadata: { name: `${PORTAL}-token`, namespace: SYSTEM },
+    data: { token: btoa(TOKEN) },
+  },
+];
+const CONFIG = `# Ours
+app:
+  packages: all
+backend:
+  database: { client: better-sqlite3, connection: ':memory:' }
+`;
+
+let temporary;
+let folder;
+const read = file => fs.readFileSync(join(folder, file), 'utf8');
+const readSection = () => parse(read('app-config.yaml')).agentWorkloads;
+const readCluster = () => JSON.parse(read('../cluster.json'));
+function write(files) {
+  for (const [file, text] of Object.entries(files)) {
+    fs.mkdirSync(dirname(join(folder, file)), { recursive: true });
+    fs.writeFileSync(join(folder, file), text);
+  }
+}
+function changeCluster(change) {
+  const cluster = readCluster();
+  change(cluster);
+  write({ '../cluster.json': JSON.stringify(cluster) });
+}
+const snapshot = () => [
+  readCluster().applied,
+  fs
+    .readdirSync(folder, { recursive: true })
+    .filter(file => fs.statSync(join(folder, file)).isFile())
+    .map(file => [file, read(file)]),
+];
+
+/** Only the stand-in is in the PATH, so no test can reach a real cluster. */
+function run(flags, target = '.') {
+  const { status, stdout, stderr } = spawnSync(
+    process.execPath,
+    [
+      ...[inRoot('scripts/add-to-backstage.js'), target, '--from=registry'],
+      ...flags.split(' '),
+    ],
+    {
+      cwd: folder,
+      encoding: 'utf8',
+      env: {
+        PATH: join(temporary, 'bin'),
+        FAKE_CLUSTER: join(temporary, 'cluster.json'),
+      },
+    },
+  );
+  return { status, screen: stdout + stderr };
+}
+function connect(flags, target) {
+  const { status, screen } = run(`${flags} --yes`, target);
+  assert.equal(status, 0, screen);
+  return screen;
+}
+function assertRefused(flags, message) {
+  const before = snapshot();
+  const { status, screen } = run(flags);
+  assert.match(screen, message);
+  assert.equal(status, 1);
+  assert.deepEqual(snapshot(), before);
+}
+
+beforeEach(() => {
+  temporary = fs.mkdtempSync(join(tmpdir(), 'connect-'));
+  folder = join(temporary, 'app');
+  const namespaces = ['team-a', 'team-b', 'team-platform'];
+  write({
+    'package.json': '{"packageManager":"yarn@4.13.0"}',
+    'app-config.yaml': CONFIG,
+    'packages/app/package.json': '{}',
+    'packages/backend/package.json': '{}',
+    'packages/backend/src/index.ts': 'backend.start();\n',
+    '../bin/kubectl': `#!/bin/sh\nexec "${process.execPath}" "${inRoot(
+      'scripts/lib/fakeKubectl.js',
+    )}" "$@"\n`,
+    '../cluster.json': JSON.stringify({
+      manifests: MANIFESTS,
+      applied: [],
+      objects: Object.fromEntries(
+        [
+          'crd/workflows.argoproj.io',
+          ...namespaces.map(name => `namespace/${name}`),
+        ].map(id => [id, { metadata: {} }]),
+      ),
+    }),
+  });
+  fs.chmodSync(join(temporary, 'bin/kubectl'), 0o755);
+  for (const name of ['diff', 'git']) {
+    const program = process.env.PATH.split(delimiter)
+      .map(dir => join(dir, name))
+      .find(fs.existsSync);
+    if (program) fs.symlinkSync(program, join(temporary, 'bin', name));
+  }
+});
+afterEach(() => fs.rmSync(temporary, { recursive: true }));
+
+test('connects read-only, then writable, then a second namespace, and keeps its secrets', () => {
+  const screen = connect(CONNECT);
+  assert.match(screen, /https:\/\/prod\.example \(context prod\)/);
+  assert.match(screen, /RoleBinding team-a\/agent-workloads-portal-read-only/);
+  assert.match(screen, /no notifications plugin[^]*^ {2}yarn start$/m);
+  const { approvals, ...guide } = parse(
+    readGuideBlock('agentWorkloads'),
+  ).agentWorkloads;
+  const entry = { namespace: 'team-a', owner: 'group:default/platform' };
+  assert.deepEqual(readSection(), {
+    ...guide,
+    defaults: { gateSeconds: guide.defaults.gateSeconds },
+    connectedNamespaces: [{ ...entry, readOnly: true }],
+  });
+  assert.ok(read('app-config.yaml').startsWith(CONFIG));
+  assert.equal(read('app-config.local.yaml'), readGuideBlock('backend'));
+  const listBindings = () =>
+    readCluster().applied.filter(id => id.startsWith('rolebinding/'));
+  assert.deepEqual(listBindings(), [`rolebinding/team-a/${PORTAL}-read-only`]);
+
+  const secrets = read('.env.yarn');
+  const variables = parseVariables(secrets);
+  assert.deepEqual(
+    Object.keys(variables),
+    read('app-config.yaml').match(/AGENT_WORKLOADS_\w+/g),
+  );
+  assert.equal(variables.AGENT_WORKLOADS_TOKEN, TOKEN);
+  createPrivateKey(atob(variables.AGENT_WORKLOADS_SIGNING_KEY));
+  for (const name of ['TOKEN', 'INTEGRITY_KEY', 'SIGNING_KEY'])
+    assert.ok(!screen.includes(variables[`AGENT_WORKLOADS_${name}`]));
+  assert.equal(fs.statSync(join(folder, '.env.yarn')).mode & 0o777, 0o600);
+  assert.match(read('.gitignore'), /^\.env\.yarn$/m);
+
+  const readOnly = snapshot();
+  assert.match(connect(CONNECT), /Nothing to change/);
+  assert.deepEqual(snapshot(), readOnly);
+
+  connect('--connect team-a --approvers leads --template report:env --retry');
+  connect('--connect team-b --owner user:ada');
+  assert.match(connect(CONNECT), /Nothing to change/);
+  assert.deepEqual(readSection().connectedNamespaces, [
+    {
+      ...entry,
+      showAllRuns: true,
+      approvers: ['group:default/leads'],
+      templates: [{ name: 'report', parameters: ['env'] }],
+    },
+    { namespace: 'team-b', owner: 'user:default/ada', readOnly: true },
+  ]);
+  assert.deepEqual(readCluster().applied.slice(readOnly[0].length), [
+    `rolebinding/team-a/${PORTAL}-connected`,
+    `rolebinding/team-a/${PORTAL}-retry`,
+    `rolebinding/team-b/${PORTAL}-read-only`,
+  ]);
+  assert.equal(read('.env.yarn'), secrets);
+  assertRefused(
+    `${CONNECT} --context staging --yes`,
+    /uses the cluster https:\/\/prod\.example, but the context staging/,
+  );
+});
+
+test('binds the identity of an existing installation, and needs its roles', () => {
+  const subjects = [{ kind: 'User', name: 'agents-backend' }];
+  const role = `clusterrole/${PORTAL}-read-only`;
+  changeCluster(({ objects }) => {
+    objects[`crd/${CRD}`] = {};
+    objects[`clusterrolebinding/${PORTAL}`] = { subjects };
+  });
+  assertRefused(
+    `${CONNECT} --yes`,
+    /not the ClusterRole agent-workloads-portal-read-only.*kubectl apply/,
+  );
+  changeCluster(({ objects }) => Object.assign(objects, { [role]: {} }));
+  assertRefused(`${CONNECT} --yes`, /User agents-backend.*--kubeconfig/);
+
+  connect(`${CONNECT} --kubeconfig /etc/backend.kubeconfig`);
+  const { applied, objects } = readCluster();
+  assert.deepEqual(
+    applied.map(id => objects[id].subjects),
+    [subjects],
+  );
+  assert.deepEqual(readSection().clusters, [
+    { name: 'production', kubeconfig: '/etc/backend.kubeconfig' },
+  ]);
+});
+
+test('changes nothing if it is declined, or something is missing', t => {
+  assertRefused(CONNECT, /Nothing was written or applied/);
+  assertRefused('--connect team-c --owner a --yes', /has no namespace team-c/);
+  assertRefused('--connect team-a --yes', /Add --owner/);
+  assertRefused(`${CONNECT} --retry --yes`, /Add --approvers/);
+  if (fs.existsSync(join(temporary, 'bin/git'))) {
+    write({ '.env.yarn': 'A=1\n' });
+    for (const args of [['init'], ['add', '.env.yarn']])
+      execFileSync('git', args, { cwd: folder, stdio: 'ignore' });
+    assertRefused(`${CONNECT} --yes`, /Git tracks \.env\.yarn/);
+  } else t.diagnostic('The tracked file needs Git');
+  changeCluster(({ objects }) => delete objects['crd/workflows.argoproj.io']);
+  assertRefused(`${CONNECT} --yes`, /has no Argo Workflows/);
+  fs.rmSync(join(temporary, 'bin/kubectl'));
+  assertRefused(`${CONNECT} --yes`, /Failed to run kubectl/);
+});
+
+test('completes an installation that was refused halfway', () => {
+  changeCluster(cluster => Object.assign(cluster, { forbidden: 'Secret' }));
+  const { status, screen } = run(`${CONNECT} --yes`);
+  assert.equal(status, 1);
+  assert.match(screen, /Forbidden[^]*administrator[^]*run this command again/);
+  assert.equal(read('app-config.yaml'), CONFIG);
+
+  changeCluster(cluster => delete cluster.forbidden);
+  connect(CONNECT);
+  assert.match(read('.env.yarn'), new RegExp(TOKEN));
+});
+
+test("keeps the keys of config files and .env, and doesn't show them", () => {
+  write({
+    '.env': 'export AGENT_WORKLOADS_SIGNING_KEY="-----BEGIN\nabc"\n',
+    'app-config.local.yaml': 'agentWorkloads:\n  integrity:\n    key: hunter2',
+  });
+  const screen = connect(CONNECT);
+  assert.doesNotMatch(read('.env.yarn'), /_KEY/);
+  assert.match(read('app-config.local.yaml'), /key: hunter2/);
+  assert.doesNotMatch(screen, /hunter2/);
+  assert.match(screen, /\. \.\/\.env; yarn start/);
+  assert.deepEqual(
+    Object.keys(
+      generateMissingKeys(
+        () => false,
+        parseVariables('AGENT_WORKLOADS_SIGNING_KEY=\nOTHER=1\n'),
+      ),
+    ),
+    ['AGENT_WORKLOADS_INTEGRITY_KEY', 'AGENT_WORKLOADS_SIGNING_KEY'],
+  );
+});
+
+test("writes a folder for Red Hat Developer Hub with its guide's command", () => {
+  const [, target, flags] = /add-to-backstage\.js (\S+) (.*)/.exec(
+    fs.readFileSync(inRoot('docs/how-to/red-hat-developer-hub.md'), 'utf8'),
+  );
+  connect(flags, target);
+  assert.deepEqual(fs.readdirSync(join(folder, target)).sort(), [
+    '.env.yarn',
+    '.gitignore',
+    'app-config.yaml',
+  ]);
+});
+
+const OWN = `auth: &shared { a: 1 }
+
+# Our settings
+agentWorkloads:
+  clusters:
+    - { name: test, kubeconfig: test.kubeconfig }
+    - { name: prod, kubeconfig: 'prod.kubeconfig' } # the real one
+  integrity: { keyFile: /etc/key }
+  signing: *shared
+  connectedNamespaces:
+    # Ask Ada first
+    - namespace: team-a
+      cluster: prod
+      owner: group:default/a # for now
+      approvers: [group:default/a]
+      templates:
+        - deploy
+#  old: true
+
+# The catalog
+catalog: {}
+`;
+
+function editConfig(files, flags) {
+  write(files);
+  const app = new AppFolder(folder);
+  const kubectl = { context: 'prod', server: 'https://prod.example' };
+  planConfig(app, parseRequest(flags), kubectl);
+  return Object.fromEntries(
+    app.listChanges().map(([file, , after]) => [file, after]),
+  );
+}
+
+for (const [name, restyle] of Object.entries({
+  'as Prettier writes it': text => text,
+  'from Windows': text => `\uFEFF${text.replaceAll('\n', '\r\n')}`,
+  'with lists that are not indented': text =>
+    text.replace(/^ {2}(?= {2})/gm, '').replace(/^ {2}(?= {4})/gm, ''),
+}))
+  test(`changes only its own lines in a config ${name}`, () => {
+    const file = 'app-config.production.yaml';
+    const edit = flags => editConfig({ [file]: restyle(OWN) }, flags);
+    assert.deepEqual(edit({ connect: 'team-b', owner: 'b' }), {
+      [file]: restyle(
+        OWN.replace(
+          '- deploy\n',
+          '$&    - namespace: team-b\n      cluster: prod\n      owner: group:default/b\n      readOnly: true\n',
+        ),
+      ),
+    });
+    assert.deepEqual(
+      edit({ connect: 'team-a', owner: 'b', template: ['deploy', 'test:*'] }),
+      {
+        [file]: restyle(
+          OWN.replace('default/a #', 'default/b #').replace(
+            '- deploy\n',
+            "$&        - name: test\n          parameters: '*'\n",
+          ),
+        ),
+      },
+    );
+  });
+
+test('fills empty sections, and keeps their comments', () => {
+  const changes = editConfig(
+    {
+      'app-config.yaml': `${CONFIG}agentWorkloads:\n  connectedNamespaces: [] # none yet\n`,
+      'app-config.local.yaml': 'backend:\n  # listen: 7008\n',
+    },
+    { connect: 'team-a', owner: 'a' },
+  );
+  assert.match(changes['app-config.yaml'], /namespace: team-a[^]*# none yet/);
+  assert.match(changes['app-config.local.yaml'], /directory[^]*# listen: 7008/);
+});
