@@ -8064,6 +8064,10 @@ export const spec = {
                 "type": "string",
                 "description": "The name of the Argo Workflow that this workload tracks."
               },
+              "instanceID": {
+                "type": "string",
+                "description": "The instance ID of the Workflow's Argo controller, which the Argo CLI needs. Only set for a single workload that has ended, while its namespace is connected."
+              },
               "creator": {
                 "type": "string",
                 "description": "Who started the Workflow, according to Argo's labels. It isn't verified."
@@ -8393,6 +8397,13 @@ export const spec = {
           "hasMore": {
             "type": "boolean",
             "description": "True if more than `limit` workloads were found."
+          },
+          "incomplete": {
+            "type": "array",
+            "description": "The clusters and namespaces that the backend can't read, and that may have workloads or pipelines of the entity. Absent if there are none.",
+            "items": {
+              "$ref": "#/components/schemas/Gap"
+            }
           },
           "hasPipelines": {
             "type": "boolean",
@@ -14245,7 +14256,7 @@ export const spec = {
           },
           "owner": {
             "type": "string",
-            "description": "The entity ref of the owner of the workloads that the schedule launches, such as `group:default/payments`."
+            "description": "The entity ref of the schedule's owner, such as `group:default/payments`. If its workload names none, that is the owner of its pipeline or environment."
           },
           "spec": {
             "type": "object",

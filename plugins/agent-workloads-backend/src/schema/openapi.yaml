@@ -2185,6 +2185,7 @@ components:
           properties:
             workflowDeleted: { type: boolean, description: "True if the run has ended, and its Workflow is no longer in the cluster. Only set for a single workload, while its namespace is connected." }
             workflowName: { type: string, description: The name of the Argo Workflow that this workload tracks. }
+            instanceID: { type: string, description: "The instance ID of the Workflow's Argo controller, which the Argo CLI needs. Only set for a single workload that has ended, while its namespace is connected." }
             creator: { type: string, description: "Who started the Workflow, according to Argo's labels. It isn't verified." }
             cronWorkflow: { type: string, description: "The name of the CronWorkflow that started the Workflow, according to Argo's labels." }
             sensor: { type: string, description: "The name of the Argo Events Sensor that started the Workflow, according to its labels." }
@@ -2283,6 +2284,7 @@ components:
       properties:
         items: { type: array, description: "The workloads, with their parameters. The runs of a CronWorkflow share one item.", items: { $ref: '#/components/schemas/WorkloadSummary' } }
         hasMore: { type: boolean, description: "True if more than `limit` workloads were found." }
+        incomplete: { type: array, description: "The clusters and namespaces that the backend can't read, and that may have workloads or pipelines of the entity. Absent if there are none.", items: { $ref: '#/components/schemas/Gap' } }
         hasPipelines: { type: boolean, description: "True if the entity is a pipeline, or if a pipeline that the caller may see belongs to it, names it or has its label." }
         mayLaunch: { type: boolean, description: "True if the caller may launch the given pipeline, or one in the given namespace. For other entities, true if they may launch any pipeline." }
         changePipeline:
@@ -3913,7 +3915,7 @@ components:
         generation: { type: integer, description: A number that increases whenever the schedule's spec changes. Send it when you update or run the schedule. }
         createdAt: { type: string, format: date-time, description: When the schedule was created. }
         objective: { type: string, description: "The task of the schedule's workloads. Lists truncate it to 200 characters, ending in \"…\"." }
-        owner: { type: string, description: 'The entity ref of the owner of the workloads that the schedule launches, such as `group:default/payments`.' }
+        owner: { type: string, description: "The entity ref of the schedule's owner, such as `group:default/payments`. If its workload names none, that is the owner of its pipeline or environment." }
         spec: { type: object, additionalProperties: true, description: "The spec of the workloads that the schedule launches, as it is stored. In a connected namespace, all of its parameters are `***` for callers without `agentworkload.artifact.read`, and its secrets for those who may not edit it. Omitted in lists." }
         followsPipeline: { type: boolean, description: "Whether each run gets the pipeline's current approval settings and time limits where `spec` has none. Omitted in lists." }
         differences:

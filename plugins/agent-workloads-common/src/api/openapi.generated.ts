@@ -2650,6 +2650,8 @@ export interface components {
                 workflowDeleted?: boolean;
                 /** @description The name of the Argo Workflow that this workload tracks. */
                 workflowName: string;
+                /** @description The instance ID of the Workflow's Argo controller, which the Argo CLI needs. Only set for a single workload that has ended, while its namespace is connected. */
+                instanceID?: string;
                 /** @description Who started the Workflow, according to Argo's labels. It isn't verified. */
                 creator?: string;
                 /** @description The name of the CronWorkflow that started the Workflow, according to Argo's labels. */
@@ -2799,6 +2801,8 @@ export interface components {
             items: components["schemas"]["WorkloadSummary"][];
             /** @description True if more than `limit` workloads were found. */
             hasMore: boolean;
+            /** @description The clusters and namespaces that the backend can't read, and that may have workloads or pipelines of the entity. Absent if there are none. */
+            incomplete?: components["schemas"]["Gap"][];
             /** @description True if the entity is a pipeline, or if a pipeline that the caller may see belongs to it, names it or has its label. */
             hasPipelines: boolean;
             /** @description True if the caller may launch the given pipeline, or one in the given namespace. For other entities, true if they may launch any pipeline. */
@@ -5048,7 +5052,7 @@ export interface components {
             createdAt: string;
             /** @description The task of the schedule's workloads. Lists truncate it to 200 characters, ending in "…". */
             objective: string;
-            /** @description The entity ref of the owner of the workloads that the schedule launches, such as `group:default/payments`. */
+            /** @description The entity ref of the schedule's owner, such as `group:default/payments`. If its workload names none, that is the owner of its pipeline or environment. */
             owner?: string;
             /** @description The spec of the workloads that the schedule launches, as it is stored. In a connected namespace, all of its parameters are `***` for callers without `agentworkload.artifact.read`, and its secrets for those who may not edit it. Omitted in lists. */
             spec?: {

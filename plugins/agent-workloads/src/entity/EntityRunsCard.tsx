@@ -26,6 +26,7 @@ import {
 } from './entityAnnotations';
 import { ChangeButton } from './ChangeButton';
 import { EntityPullRequests } from './EntityPullRequests';
+import { IncompleteNotice } from './IncompleteNotice';
 import { LaunchHint } from './LaunchHint';
 import { useEntityRuns } from './useEntityRuns';
 import { usePipeline } from '../shared/hooks/usePipelines';
@@ -33,7 +34,7 @@ import { usePipeline } from '../shared/hooks/usePipelines';
 /** A card has room for this many runs. */
 const MAX_RUNS = 5;
 
-/** The latest workloads of the page's entity. Nothing if it has neither runs nor pipelines. */
+/** The latest workloads of the page's entity. Nothing if it is known to have neither runs nor pipelines. */
 export const EntityRunsCard = () => {
   const t = useText();
   const { entity } = useEntity();
@@ -70,18 +71,28 @@ function hasContent({
   items,
   hasPipelines,
   changePipeline,
+  incomplete,
 }: EntityWorkloads): boolean {
   return (
-    items.length > 0 || hasPipelines || changePipeline?.acceptsEntity === true
+    items.length > 0 ||
+    hasPipelines ||
+    incomplete !== undefined ||
+    changePipeline?.acceptsEntity === true
   );
 }
 
 function Runs({ value }: { value: EntityWorkloads }) {
   const t = useText();
-  return value.items.length > 0 ? (
-    <RunList runs={value.items} />
-  ) : (
-    <>{t('entity.empty')}</>
+  const { items, incomplete } = value;
+  return (
+    <>
+      {incomplete && <IncompleteNotice gaps={incomplete} />}
+      {items.length > 0 ? (
+        <RunList runs={items} />
+      ) : (
+        !incomplete && t('entity.empty')
+      )}
+    </>
   );
 }
 

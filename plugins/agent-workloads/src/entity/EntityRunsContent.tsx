@@ -17,6 +17,7 @@ import {
 } from './entityAnnotations';
 import { ChangeButton } from './ChangeButton';
 import { EntityPullRequests } from './EntityPullRequests';
+import { IncompleteNotice } from './IncompleteNotice';
 import { LaunchHint } from './LaunchHint';
 import { useEntityRuns } from './useEntityRuns';
 
@@ -30,6 +31,7 @@ export const EntityRunsContent = () => {
   const links = useLinks();
   const query = useEntityRuns(entity, MAX_RUNS);
   const annotatedRef = getAnnotatedRef(entity);
+  const incomplete = query.data?.incomplete;
   const launch = (
     <ButtonRow>
       <ChangeButton pipeline={query.data?.changePipeline} />
@@ -47,6 +49,11 @@ export const EntityRunsContent = () => {
     <AccessibleTheme>
       {isComponent(entity) && <EntityPullRequests entity={entity} limit={10} />}
       <Section flush title={t('entity.title')} aside={launch}>
+        {incomplete && (
+          <div style={{ padding: 16 }}>
+            <IncompleteNotice gaps={incomplete} />
+          </div>
+        )}
         <Await
           query={query}
           errorTitle={t('list.failed')}
@@ -54,10 +61,12 @@ export const EntityRunsContent = () => {
         >
           {({ items: runs, hasMore }) =>
             runs.length === 0 ? (
-              <EmptyState
-                title={t('list.empty.title')}
-                text={t('entity.empty')}
-              />
+              !incomplete && (
+                <EmptyState
+                  title={t('list.empty.title')}
+                  text={t('entity.empty')}
+                />
+              )
             ) : (
               <>
                 <WorkloadTable workloads={runs} />

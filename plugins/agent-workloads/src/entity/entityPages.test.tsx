@@ -317,6 +317,22 @@ describe('the tab on an entity page', () => {
 });
 
 it.each([
+  ['card', <EntityRunsCard />],
+  ['tab', <EntityRunsContent />],
+])(
+  'says on the %s that a cluster is unreadable, and not that nothing has run',
+  async (_, page) => {
+    await renderPages('', {
+      workloads: [],
+      entity: { incomplete: [{ cluster: 'east', message: 'Timeout' }] },
+      pages: withEntity(COMPONENT, page),
+    });
+    expect(await screen.findByText(/can’t read east right now/)).toBeVisible();
+    expect(screen.queryByText(/^No workloads/)).toBeNull();
+  },
+);
+
+it.each([
   ['Component', {}, true],
   ['System', {}, true],
   ['Group', {}, true],

@@ -2,6 +2,8 @@
 export const entityMessages = {
   title: 'Agent workloads',
   empty: 'No workloads have run for this entity yet.',
+  incomplete:
+    'Runs may be missing or outdated, because Backstage can’t read {{places}} right now.',
   change: 'Change with an agent',
   all: 'All runs',
   environment: 'Environment',

@@ -5,11 +5,11 @@ import type {
 import Typography from '@material-ui/core/Typography';
 import { Muted } from '../shared/components/Muted';
 import { Pager } from '../shared/components/Pager';
+import { formatGapPlaces } from '../shared/format/formatGapPlaces';
 import type { CursorPagination } from '../shared/hooks/useCursorPagination';
 import { useText } from '../shared/hooks/useText';
 import { CronWorkflowTable } from './CronWorkflowTable';
 
-const MAX_PLACES = 6;
 const HEADING = { fontSize: '1rem', margin: 0, padding: '16px 16px 4px' };
 
 /** One page of CronWorkflows, and where some can't be read. Renders nothing if there are none. */
@@ -42,14 +42,7 @@ export const CronWorkflowList = ({
 function UnreadableNote({ gaps }: { gaps: readonly Gap[] }) {
   const t = useText();
   if (gaps.length === 0) return null;
-  const named = gaps
-    .slice(0, MAX_PLACES)
-    .map(({ cluster, namespace }) => namespace ?? cluster)
-    .join(', ');
-  const places =
-    gaps.length > MAX_PLACES
-      ? t('schedule.cron.otherPlaces', { places: named })
-      : named;
+  const places = formatGapPlaces(t, gaps);
   return (
     <Muted as="p" style={{ margin: '8px 16px 12px' }}>
       {t('schedule.cron.unreadable', { places })} {gaps[0]?.message}

@@ -50,7 +50,6 @@ export const scheduleMessages = {
     problems_one: '{{count}} CronWorkflow can’t start runs.',
     problems_other: '{{count}} CronWorkflows can’t start runs.',
     unreadable: 'The CronWorkflows in {{places}} can’t be read.',
-    otherPlaces: '{{places}} and other namespaces',
     stopped: 'Stopped',
     running: '{{number}} running',
     nextIf: 'may run {{when}}',

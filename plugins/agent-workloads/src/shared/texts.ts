@@ -4,6 +4,7 @@ export const commonMessages = {
   title: 'Agent Workloads',
   retry: 'Try again',
   signIn: 'Sign in again',
+  otherPlaces: '{{places}} and other namespaces',
   staleTitle: 'This page may be out of date',
   unknownPage: 'This page doesn’t exist',
   unknownPageText: 'Check the address for mistakes.',

@@ -25,14 +25,16 @@ export interface Inventory {
   environments: ReadonlyArray<EnvironmentRef & CatalogMetadata>;
 }
 
+/** An environment or a pipeline. */
+export type Place = EnvironmentRef & { pipeline?: string };
+
 export interface EntityScope {
   queries: ScopeQuery[];
+  /** All of their runs are the entity's too. There can be thousands. */
+  places: Place[];
   /** Leaves out the templates that only a label connects to the entity. */
   hasPipelines: boolean;
 }
-
-/** Each environment or pipeline costs a separate query. */
-const MAX_PLACES = 50;
 
 /**
  * Where to find the runs of an entity. For an environment or pipeline: its own runs. For others: runs that they own or
@@ -49,6 +51,7 @@ export function getEntityScope(
   if (cluster && namespace)
     return {
       queries: [{ cluster, namespace, pipeline }, ...labeled],
+      places: [],
       hasPipelines:
         pipeline !== undefined ||
         inventory.pipelines.some(
@@ -78,8 +81,8 @@ export function getEntityScope(
       ...(ref.startsWith('user:') ? [{ requester: ref }] : []),
       ...(ref.startsWith('component:') ? [{ target: ref }] : []),
       ...labeled,
-      ...places.slice(0, MAX_PLACES),
     ],
+    places,
     hasPipelines:
       related.length > 0 ||
       inventory.pipelines.some(({ owner }) => isSameRef(owner, ref, 'Group')),

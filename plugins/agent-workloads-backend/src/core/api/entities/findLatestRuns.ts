@@ -9,7 +9,8 @@ import {
   countDecidableGates,
   type ViewContext,
 } from '../workloads/workloadViews';
-import type { ScopeQuery } from './entityScope';
+import type { EntityScope, Place } from './entityScope';
+import { listArchivedInPlaces } from './listArchivedInPlaces';
 
 export interface FoundRun {
   snapshot: WorkloadSnapshot;
@@ -26,13 +27,15 @@ const LIVE_QUERIES: readonly ListWorkloadsQuery[] = [
   { groupCronWorkflows: true },
 ];
 
-/** The first `limit` runs that match any of the queries: those that wait for the caller, then for others, then the newest. */
+/** The first `limit` runs in the scope: those that wait for the caller, then for others, then the newest. */
 export async function findLatestRuns(
   { history, liveWorkloads }: CoreServices,
-  { queries, limit }: { queries: readonly ScopeQuery[]; limit: number },
+  { queries, places, limit }: EntityScope & { limit: number },
   view: ViewContext,
 ): Promise<FoundRun[]> {
-  const live = queries
+  const inPlaces =
+    places.length > 0 ? [{ only: createPlaceFilter(places) }] : [];
+  const live = [...queries, ...inPlaces]
     .flatMap(scope => LIVE_QUERIES.map(each => ({ ...scope, ...each, limit })))
     .flatMap(query => {
       const page = queryLiveWorkloads(liveWorkloads.list, query, view);
@@ -51,8 +54,11 @@ export async function findLatestRuns(
         ),
       ),
   );
-  const archived = pages
-    .flatMap(({ items }) => items)
+  const ofPlaces =
+    live.length === 0
+      ? await listArchivedInPlaces(history, { places, limit }, view.caller)
+      : [];
+  const archived = [...pages.flatMap(({ items }) => items), ...ofPlaces]
     .map(record => ({
       record,
       snapshot: liveWorkloads.getArchivedSnapshot(record),
@@ -71,6 +77,17 @@ export async function findLatestRuns(
         b.snapshot.createdAt.localeCompare(a.snapshot.createdAt),
     )
     .slice(0, limit);
+}
+
+function createPlaceFilter(
+  places: readonly Place[],
+): (snapshot: WorkloadSnapshot) => boolean {
+  const toKey = ({ cluster, namespace }: Place, pipeline = '') =>
+    `${cluster}/${namespace}/${pipeline}`;
+  const keys = new Set(places.map(place => toKey(place, place.pipeline)));
+  return ({ resource, spec }) =>
+    keys.has(toKey(resource)) ||
+    keys.has(toKey(resource, spec.orchestration.workflowTemplateRef.name));
 }
 
 /** True if the row counts the ended runs of this run's CronWorkflow, which would otherwise bury it again. */

@@ -4,6 +4,7 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
 import { aGate, anEnvironment, aTemplate, aWorkload } from '../../../testUtils';
 import { aConnectedNamespace } from '../../../testUtils/aConnectedNamespace';
+import { anArchivedAttempt } from '../../wiring/__testUtils__/anArchivedAttempt';
 import { startApi } from '../../wiring/__testUtils__/startApi';
 
 const SHOP = 'entityRef=component:default/shop';
@@ -135,6 +136,47 @@ it("finds a system's environments and pipelines, and an annotated entity's own r
     'entityRef=resource:default/x&cluster=embedded&namespace=team-a';
   expect(await listNames(environment)).toEqual(['beside', 'inside']);
   expect(await listNames(`${environment}&pipeline=inside`)).toEqual(['inside']);
+});
+
+it("finds the runs in all of a system's many environments", async () => {
+  for (let team = 0; team < 60; team += 1)
+    addEnvironment(`team-${team}`, { [ANNOTATIONS.system]: 'pricing' });
+  for (const team of [10, 11, 59])
+    await api.history.upsert({
+      ...anArchivedAttempt(api.store),
+      workloadUid: `ended-${team}`,
+      name: `ended-${team}`,
+      namespace: `team-${team}`,
+      phase: 'Completed',
+      createdAt: `2026-11-01T06:${team}:00Z`,
+    });
+  const system = 'entityRef=system:default/pricing&limit=2';
+  expect(await listNames(system)).toEqual(['ended-59', 'ended-11']);
+  addRun('live', 1, { namespace: 'team-59' });
+  expect(await listNames(system)).toEqual(['live']);
+});
+
+it("names what it can't read, but a pattern's namespace only for the entities that it concerns", async () => {
+  const listGaps = async (query: string) => (await get(query)).incomplete;
+  const owner = 'group:default/data';
+  const demo = [{ cluster: 'embedded', namespace: 'demo' }];
+  api.store.workloads.unlisted.set('demo', 'Forbidden');
+  expect(await listGaps(SHOP)).toMatchObject(demo);
+  expect(
+    await listGaps(`${SHOP}&cluster=embedded&namespace=other`),
+  ).toBeUndefined();
+
+  api.store.connections.set(
+    'demo',
+    aConnectedNamespace({ owner, pattern: 'de*' }),
+  );
+  expect(await listGaps(SHOP)).toBeUndefined();
+  expect(await listGaps(`entityRef=${owner}`)).toMatchObject(demo);
+
+  api.store.templates.problem = 'Connection refused';
+  expect(await listGaps(SHOP)).toEqual([
+    { cluster: 'embedded', message: 'templates: Connection refused' },
+  ]);
 });
 
 it("counts a connection's templates for their owner, and for the component with their label", async () => {

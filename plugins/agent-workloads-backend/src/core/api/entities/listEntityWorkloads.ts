@@ -12,6 +12,7 @@ import {
 import { toWorkloadSummary } from '../workloads/workloadViews';
 import { getEntityScope } from './entityScope';
 import { findChangePipeline } from './findChangePipeline';
+import { findEntityGaps } from './findEntityGaps';
 import { findLatestRuns } from './findLatestRuns';
 import { isLaunchable } from './isLaunchable';
 import { readInventory } from './readInventory';
@@ -35,7 +36,7 @@ export async function listEntityWorkloads(
   const view = buildViewContext(context, caller);
   const scope = getEntityScope(query, readInventory(clusters, viewer));
   const [found, changePipeline] = await Promise.all([
-    findLatestRuns(context, { queries: scope.queries, limit: limit + 1 }, view),
+    findLatestRuns(context, { ...scope, limit: limit + 1 }, view),
     /^component:/i.test(entityRef)
       ? findChangePipeline(context, entityRef.toLowerCase(), viewer)
       : undefined,
@@ -47,6 +48,12 @@ export async function listEntityWorkloads(
     runs.map(({ snapshot }) => snapshot),
     caller.values,
     runs.map(({ record }) => record),
+  );
+  const incomplete = findEntityGaps(
+    clusters,
+    scope.queries,
+    found.map(({ snapshot }) => snapshot.resource),
+    access.visible,
   );
   const labeled = { kubernetesId, namespace: kubernetesNamespace };
   return {
@@ -66,5 +73,6 @@ export async function listEntityWorkloads(
       viewer,
     ),
     changePipeline,
+    ...(incomplete.length > 0 && { incomplete }),
   };
 }

@@ -124,9 +124,13 @@ function addClusterTemplateGaps(
 export function findWorkloadGaps(
   clusters: Clusters,
   visible: AllowedNamespaces,
+  getCaches = ({ workloads, workflows }: ClusterStore): WatchedCaches => ({
+    workloads,
+    workflows,
+  }),
 ): Gap[] {
   return [...clusters.values()].flatMap(store => {
-    const watched = { workloads: store.workloads, workflows: store.workflows };
+    const watched = getCaches(store);
     const message = findClusterProblem(store, watched, visible);
     return message === undefined
       ? findNamespaceGaps(store, watched, visible)

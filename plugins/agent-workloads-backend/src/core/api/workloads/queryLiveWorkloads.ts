@@ -27,6 +27,9 @@ import { paginateRows } from './paginateRows';
 import { hasEndedSince, type WorkloadSnapshot } from './WorkloadSnapshot';
 import { countDecidableGates, type ViewContext } from './workloadViews';
 
+type Filter = (seen: WorkloadSnapshot) => boolean;
+/** `only` is for a condition that the API has no parameter for. */
+type LiveQuery = ListWorkloadsQuery & { only?: Filter };
 type BatchCount = NonNullable<WorkloadPage['batches']>[number];
 
 const DAY_MS = 24 * 60 * 60 * 1000;
@@ -42,7 +45,7 @@ export const DEFAULT_SORT = '-created';
  */
 export function queryLiveWorkloads(
   live: Pick<WorkloadIndex<WorkloadSnapshot>, 'read'>,
-  query: ListWorkloadsQuery,
+  query: LiveQuery,
   context: ViewContext,
 ): {
   items: WorkloadSnapshot[];
@@ -190,19 +193,15 @@ function matchesOptional<T>(value: T | undefined, actual: T): boolean {
   return value === undefined || value === actual;
 }
 
-type Filter = (seen: WorkloadSnapshot) => boolean;
-
 /** Builds the query's filters on fields that differ within a group. */
-function buildRowFilters(
-  query: ListWorkloadsQuery,
-  context: ViewContext,
-): Filter[] {
+function buildRowFilters(query: LiveQuery, context: ViewContext): Filter[] {
   const { pipeline, schedule, createdSince, createdUntil } = query;
   const { finishedSince, kubernetesId, cronWorkflow, gateless, q } = query;
   const me = context.caller.person?.userEntityRef;
   const target =
     query.target && (normalizeTargetRef(query.target) ?? query.target);
   const filters: Array<Filter | '' | false | undefined> = [
+    query.only,
     pipeline &&
       (({ spec }) => spec.orchestration.workflowTemplateRef.name === pipeline),
     schedule && (({ resource }) => isScheduledRunName(schedule, resource.name)),
