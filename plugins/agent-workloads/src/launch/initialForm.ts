@@ -110,7 +110,8 @@ function toMinutesInput(seconds: number | string | undefined): string {
 export function scheduleToForm({
   spec = {},
   differences = [],
-}: Pick<ScheduleView, 'spec' | 'differences'>): LaunchForm {
+  owner,
+}: Pick<ScheduleView, 'spec' | 'differences' | 'owner'>): LaunchForm {
   const form = specToForm({ spec });
   const getOwn = (name: (typeof differences)[number]['field']) =>
     differences.find(({ field }) => field === name)?.schedule ?? '';
@@ -123,6 +124,7 @@ export function scheduleToForm({
         String(value),
       ]),
     ),
+    owner: form.owner || (owner ?? ''),
     jobId: String(spec.jobId ?? ''),
     mode: form.mode || getOwn('mode'),
     opaPolicy: form.opaPolicy || getOwn('opaPolicy'),

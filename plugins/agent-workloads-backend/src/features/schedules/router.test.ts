@@ -701,6 +701,18 @@ describe('GET /schedules', () => {
     expect((await change(2, TIMING)).status).toBe(404);
   });
 
+  it('gives a schedule that names no owner that of its environment', async () => {
+    const { metadata, ...environment } = anEnvironment();
+    const annotations = { [ANNOTATIONS.owner]: 'pricing' };
+    api.store.put({ ...environment, metadata: { ...metadata, annotations } });
+    const schedule = aSchedule();
+    delete schedule.spec.workloadTemplate.spec.owner;
+    api.store.schedules.put(schedule);
+    expect((await get(BASE)).body.items).toMatchObject([
+      { owner: 'group:default/pricing' },
+    ]);
+  });
+
   it('shows a schedule whose template makes no sense', async () => {
     const workloadTemplate = { spec: { objective: 7 } };
     api.store.schedules.put(

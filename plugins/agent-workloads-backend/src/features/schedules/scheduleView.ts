@@ -21,12 +21,14 @@ import {
   type PipelineTitleLookup,
   type RunResult,
 } from '../../core';
+import { findScheduleOwner } from '../notifications';
 import { isRunning, findTimingProblem } from './planSchedule';
 import { findParameterProblem } from './describeBrokenSchedules';
 import { LAUNCHED_CONDITION } from './launchScheduled';
 import { listScheduleDifferences } from './listScheduleDifferences';
 import {
   findScheduledPipeline,
+  getScheduledTemplateName,
   summarizeWorkloadTemplate,
   type LiveSchedule,
 } from './LiveSchedule';
@@ -59,7 +61,7 @@ export function toScheduleSummary(
   live: LiveSchedule,
   context: ScheduleContext,
 ): ScheduleView {
-  const { schedule, resource } = live;
+  const { store, schedule, resource } = live;
   const { metadata, spec } = schedule;
   const { workloadTemplate: _workloadTemplate, ...timing } = spec;
   const { objective, pipeline, isClusterWide } =
@@ -78,6 +80,13 @@ export function toScheduleSummary(
     findLaunchProblem(live);
   return {
     ...resource,
+    // Not in `resource`, because permission rules see no such owner in its runs either.
+    owner:
+      resource.owner ??
+      findScheduleOwner(store, {
+        ...resource,
+        pipeline: getScheduledTemplateName(schedule),
+      }),
     uid: metadata.uid,
     generation: metadata.generation ?? 1,
     createdAt: metadata.creationTimestamp,
