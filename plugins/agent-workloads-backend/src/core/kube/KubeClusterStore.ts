@@ -8,7 +8,6 @@ import type {
 import { ConflictError, NotAllowedError } from '@backstage/errors';
 import type { KubeEvent } from '../domain/argo/pods/KubeEvent';
 import type { CronWorkflow } from '../domain/argo/cronWorkflow';
-import { isRecord } from '../domain/isRecord';
 import type { RunFile } from '../domain/contract/runFiles';
 import type { Workflow, WorkflowTemplate } from '../domain/argo/types';
 import {
@@ -137,8 +136,8 @@ export class KubeClusterStore {
     this.cronWorkflows = watches.connected<CronWorkflow>(
       KINDS.cronWorkflows,
       ({ showAllRuns }) =>
-        (cron, isDeleted) =>
-          showAllRuns === true && !isDeleted && isRecord(cron.spec),
+        (_cron, isDeleted) =>
+          showAllRuns === true && !isDeleted,
       ({ showAllRuns }) => showAllRuns === true,
     ).cache;
     this.templates = watches.namespaced(KINDS.templates);

@@ -30,7 +30,7 @@ export function findCronProblem(
 ): CronProblem | undefined {
   const { namespace } = cron.metadata;
   const missing = findMissingTemplate(
-    cron.spec.workflowSpec,
+    cron.spec?.workflowSpec,
     (name, clusterScope) => {
       const [cache, ref] = clusterScope
         ? [shared, { namespace: '', name }]

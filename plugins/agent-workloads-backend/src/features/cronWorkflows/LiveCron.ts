@@ -34,7 +34,7 @@ export function toLiveCron(
   const { namespace, name } = cron.metadata;
   const connection = store.connections.get(namespace);
   if (!connection?.showAllRuns) return undefined;
-  const { workflowSpec } = cron.spec;
+  const { workflowSpec } = cron.spec ?? {};
   const run = withoutMalformedFields({
     apiVersion: cron.apiVersion,
     kind: 'Workflow',

@@ -74,7 +74,7 @@ function listValues({ store, run, cron }: LiveCron): {
   lacksDefaults: boolean;
 } {
   // Otherwise, the template's defaults would pass for its values.
-  if (cron.spec.workflowSpec?.arguments && !run.spec.arguments)
+  if (cron.spec?.workflowSpec?.arguments && !run.spec.arguments)
     return { lacksDefaults: false };
   const { name, clusterScope = false } = run.spec.workflowTemplateRef ?? {};
   const template =

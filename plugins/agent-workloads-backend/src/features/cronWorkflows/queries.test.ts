@@ -189,3 +189,19 @@ it('lists one whose fields have the wrong types', async () => {
   }
   expect((await get('?q=bad')).total).toBe(3);
 });
+
+it('lists one without a spec as a problem', async () => {
+  const cron = { ...aCronWorkflow({ name: 'empty' }), spec: undefined };
+  api.store.cronWorkflows.receive(cron, false);
+  const view = { problem: 'It has no schedule. Check it with argo cron lint' };
+  expect(await get('')).toMatchObject({ problemCount: 1, items: [view] });
+  expect(await get('/embedded/demo/empty')).toMatchObject(view);
+});
+
+it('shows an object as a value in JSON', async () => {
+  const parameters = JSON.parse('[{"name":"limits","value":{"cpu":[1,2]}}]');
+  put({ name: 'a' }, { workflowSpec: { arguments: { parameters } } });
+  expect((await get('/embedded/demo/a')).parameters).toEqual([
+    { name: 'limits', value: '{"cpu":[1,2]}' },
+  ]);
+});

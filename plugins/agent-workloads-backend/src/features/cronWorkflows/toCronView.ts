@@ -21,7 +21,7 @@ export function toCronView(
   { now, nextRunCount, pipelineTitle, ...facts }: Facts,
 ): CronWorkflowView {
   const { metadata, spec, status } = cron;
-  const { concurrencyPolicy: policy, timezone } = spec;
+  const { concurrencyPolicy: policy, timezone, when } = spec ?? {};
   const times = isCronEnabled(cron)
     ? listCronTimes(cron, { after: now, count: nextRunCount })
     : [];
@@ -35,7 +35,7 @@ export function toCronView(
     ...(timezone && { timeZone: String(timezone) }),
     concurrencyPolicy:
       policy === 'Forbid' || policy === 'Replace' ? policy : 'Allow',
-    ...(spec.when && { isConditional: true }),
+    ...(when && { isConditional: true }),
     state: getState(cron),
     nextRuns: times?.map(toKubeTimestamp),
     running: Array.isArray(status?.active) ? status.active.length : 0,

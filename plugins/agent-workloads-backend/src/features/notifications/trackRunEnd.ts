@@ -81,7 +81,7 @@ function wasReplaced(store: ClusterStore, run: AttemptRecord): boolean {
   if (!isExternalRun(run) || !trigger?.cronWorkflow || status.stopRequest)
     return false;
   return store.cronWorkflows.hasSynced(run.namespace)
-    ? findCronWorkflow(store, run)?.spec.concurrencyPolicy === 'Replace'
+    ? findCronWorkflow(store, run)?.spec?.concurrencyPolicy === 'Replace'
     : true;
 }
 

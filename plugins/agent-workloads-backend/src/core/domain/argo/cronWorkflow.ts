@@ -10,7 +10,7 @@ export interface CronWorkflow {
   apiVersion: string;
   kind: 'CronWorkflow';
   metadata: ObjectMeta;
-  spec: {
+  spec?: {
     schedules?: string[];
     /** Argo 4 no longer has it. */
     schedule?: string;
@@ -38,7 +38,7 @@ export interface CronWorkflow {
 }
 
 export function listCronSchedules({ spec }: CronWorkflow): string[] {
-  const { schedules, schedule } = spec;
+  const { schedules, schedule } = spec ?? {};
   const all =
     Array.isArray(schedules) && schedules.length > 0 ? schedules : [schedule];
   return all.flatMap(each => (typeof each === 'string' && each ? each : []));
@@ -46,7 +46,7 @@ export function listCronSchedules({ spec }: CronWorkflow): string[] {
 
 /** False if it is suspended or stopped. */
 export function isCronEnabled({ spec, status }: CronWorkflow): boolean {
-  return spec.suspend !== true && status?.phase !== 'Stopped';
+  return spec?.suspend !== true && status?.phase !== 'Stopped';
 }
 
 /**
@@ -59,7 +59,7 @@ export function listCronTimes(
 ): Date[] | undefined {
   const schedules = listCronSchedules(cron);
   if (schedules.length === 0) return undefined;
-  const timeZone = cron.spec.timezone || undefined;
+  const timeZone = cron.spec?.timezone || undefined;
   try {
     const times = schedules
       .flatMap(schedule => listTimes({ schedule, timeZone }, range))

@@ -2,6 +2,7 @@ import { validateTimeZone } from '@agent-workloads/backstage-plugin-agent-worklo
 import {
   type CronWorkflow,
   isCronEnabled,
+  listCronSchedules,
   listCronTimes,
 } from './cronWorkflow';
 import type { Workflow } from './types';
@@ -18,7 +19,9 @@ export function findUnscheduledReason(
   now: Date,
 ): string | undefined {
   const { metadata, spec, status } = cron;
-  const zone = String(spec.timezone ?? '');
+  if (listCronSchedules(cron).length === 0)
+    return 'It has no schedule. Check it with argo cron lint';
+  const zone = String(spec?.timezone ?? '');
   if (zone && zone !== 'Local' && validateTimeZone(zone))
     return "Its time zone doesn't exist. Use an IANA name, such as Europe/Berlin";
   // Argo writes the status at every scheduled time, which raises the generation. After an edit, the first time is unknown.
@@ -43,7 +46,7 @@ export function findBlockingRun(
 ): string | undefined {
   const { spec, status } = cron;
   // With `when`, a team may schedule far more times than it expects runs.
-  if (spec.concurrencyPolicy !== 'Forbid' || spec.when || !isCronEnabled(cron))
+  if (spec?.concurrencyPolicy !== 'Forbid' || spec.when || !isCronEnabled(cron))
     return undefined;
   const active = Array.isArray(status?.active) ? status.active : [];
   return active.find(ref => {

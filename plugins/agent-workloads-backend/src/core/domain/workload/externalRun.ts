@@ -90,7 +90,7 @@ export function isShownCronWorkflow(
   { metadata, spec }: CronWorkflow,
   { showAllRuns = false, excludedRuns = [] }: Connection,
 ): boolean {
-  const names = [metadata.name, spec.workflowSpec?.workflowTemplateRef?.name];
+  const names = [metadata.name, spec?.workflowSpec?.workflowTemplateRef?.name];
   const isExcluded = names.some(
     name =>
       typeof name === 'string' &&

@@ -1,5 +1,6 @@
 import type { Connection } from './Connection';
 import type { ArgoParameter, WorkflowTemplate } from '../../argo/types';
+import { toText } from '../../argo/nodes/valueSources';
 import type { TemplateLookup } from '../../argo/templates/resolveTemplate';
 import { findTemplateEntries } from './listedTemplates';
 import { listUsedParameters } from './listUsedParameters';
@@ -54,16 +55,13 @@ function readParameter(
   return {
     name,
     description: toText(description),
-    enum: parameter.enum?.length ? parameter.enum.map(String) : undefined,
+    enum: parameter.enum?.length
+      ? parameter.enum.map(choice => toText(choice) ?? String(choice))
+      : undefined,
     default: preset,
     isSetByArgo: isFromConfigMap || applied !== undefined,
     required: !isFromConfigMap && preset === undefined,
   };
-}
-
-/** People write numbers and booleans without quotes, and leave fields empty. */
-function toText(value: unknown): string | undefined {
-  return value === undefined || value === null ? undefined : String(value);
 }
 
 /** The parameters that the administrator lets launchers set. */
