@@ -11,8 +11,8 @@ import { useText } from '../shared/hooks/useText';
 import { getShownState } from '../shared/theme/tone';
 import { useOutsideLaunch } from './useOutsideLaunch';
 
-/** Kubernetes allows no other names, and neither a shell nor the CLI interprets these. */
-const OBJECT_NAME = /^[a-z0-9][-.a-z0-9]*$/;
+/** Kubernetes allows no other names or label values, and neither a shell nor the CLI interprets these. */
+const PLAIN_WORD = /^[a-z0-9][-.\w]*$/i;
 
 /** How to retry an outside run in Argo, and why it can't be launched from here. */
 export const RunAgainSection = (props: {
@@ -24,13 +24,16 @@ export const RunAgainSection = (props: {
   const t = useText();
   const { refusal } = useOutsideLaunch(workload, view.attempt);
   if (!external || !isFinalPhase(view.phase)) return null;
-  const { workflowName, workflowDeleted } = external;
+  const { workflowName, workflowDeleted, instanceID } = external;
   const hasFailed = hasFailedByItself(workload, view);
   const hasCommand =
     hasFailed &&
     !workflowDeleted &&
     ['Failed', 'Error'].includes(workload.argoPhase ?? '') &&
-    [workflowName, namespace].every(name => OBJECT_NAME.test(name));
+    [workflowName, namespace, instanceID].every(
+      word => !word || PLAIN_WORD.test(word),
+    );
+  const instanceFlag = instanceID ? ` --instanceid ${instanceID}` : '';
   const texts = [
     refusal && t('control.outside.refused', { reason: refusal }),
     hasFailed && workflowDeleted && t('control.outside.deleted'),
@@ -48,7 +51,9 @@ export const RunAgainSection = (props: {
       </div>
       {hasCommand && (
         <CommandSnippet
-          commands={[`argo retry ${workflowName} -n ${namespace}`]}
+          commands={[
+            `argo retry ${workflowName} -n ${namespace}${instanceFlag}`,
+          ]}
         />
       )}
     </Section>

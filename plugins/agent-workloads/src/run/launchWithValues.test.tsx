@@ -79,6 +79,14 @@ it('launches with only the values of an outside run, and takes a default only on
   });
 });
 
+it("adds the controller's instance ID to argo retry", async () => {
+  const external = { workflowName: 'terraform-x7k2p', instanceID: 'Batch_1' };
+  const { container } = await openFailedRun({ external });
+  await waitFor(() =>
+    expect(container).toHaveTextContent(`${COMMAND} --instanceid Batch_1`),
+  );
+});
+
 it('explains why a run can be neither launched nor retried', async () => {
   const { container } = await openFailedRun(
     { external: { workflowName: 'terraform-x7k2p', workflowDeleted: true } },

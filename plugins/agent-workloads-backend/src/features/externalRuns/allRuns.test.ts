@@ -375,16 +375,24 @@ it('leaves out a Workflow without a template by its own name', async () => {
   expect(listRecorded()).toEqual(['ci-backup']);
 });
 
-it('says that the Workflow of an ended run was deleted', async () => {
+it("names the instance ID of an ended run's Workflow, or says that it was deleted", async () => {
   const { run, start } = await setUp();
   await run('a');
   await start();
   const [{ name }] = (await get('/workloads')).items;
-  const isDeleted = async () =>
-    (await get(`/workloads/embedded/demo/${name}`)).external.workflowDeleted;
-  expect(await isDeleted()).toBeUndefined();
-  api.store.remove('Workflow', { namespace: 'demo', name: 'a' });
-  expect(await isDeleted()).toBe(true);
+  const getExternal = async () =>
+    (await get(`/workloads/embedded/demo/${name}`)).external;
+  const ref = { namespace: 'demo', name: 'a' };
+  const external = { workflowName: 'a', cronWorkflow: 'backup' };
+  const ended = (await api.store.readWorkflow(ref)) as Workflow;
+  const labels = {
+    ...ended.metadata.labels,
+    'workflows.argoproj.io/controller-instanceid': 'batch',
+  };
+  api.store.put({ ...ended, metadata: { ...ended.metadata, labels } });
+  expect(await getExternal()).toEqual({ ...external, instanceID: 'batch' });
+  api.store.remove('Workflow', ref);
+  expect(await getExternal()).toEqual({ ...external, workflowDeleted: true });
 });
 
 it('gives each CronWorkflow one row, although a frequent one exceeds the limit of records', async () => {

@@ -31,8 +31,8 @@ import {
   type CallerWith,
 } from './CallerResolver';
 import { collectFilterValues } from './collectFilterValues';
+import { describeEndedWorkflow } from './describeEndedWorkflow';
 import { findUsualDuration } from './findUsualDuration';
-import { isWorkflowDeleted } from './isWorkflowDeleted';
 import type { LaunchedWorkload } from './launchWorkload';
 import { listRowValues } from './listRowValues';
 import { oneDayBefore, queryLiveWorkloads } from './queryLiveWorkloads';
@@ -215,8 +215,10 @@ export async function getWorkload(
     records: archived,
     caller,
   });
-  if (shown.external && (await isWorkflowDeleted(context.clusters, newest)))
-    shown.external = { ...shown.external, workflowDeleted: true };
+  shown.external &&= {
+    ...shown.external,
+    ...(await describeEndedWorkflow(context.clusters, newest)),
+  };
   const labels = newest.batch ? { [LABELS.batch]: newest.batch } : undefined;
   const metadata = { name: ref.name, uid, labels };
   return withReplacement(context, { metadata }, shown);

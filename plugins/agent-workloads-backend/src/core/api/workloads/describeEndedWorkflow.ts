@@ -1,0 +1,27 @@
+import { isFinalPhase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { INSTANCE_ID_LABEL } from '../../domain/workload/launch/buildWorkflow';
+import type { Clusters } from '../../kube/Clusters';
+import type { WorkloadSnapshot } from './WorkloadSnapshot';
+
+/** What `argo retry` needs to know of an ended outside run. Asks the cluster, because no cache keeps its Workflow. */
+export async function describeEndedWorkflow(
+  clusters: Clusters,
+  { resource: { cluster, namespace }, spec, status }: WorkloadSnapshot,
+): Promise<{ workflowDeleted?: true; instanceID?: string }> {
+  const { workflowRef } = spec.orchestration;
+  const store = clusters.get(cluster);
+  const connection = store?.connections.get(namespace);
+  if (!workflowRef || !isFinalPhase(status.phase) || !store || !connection)
+    return {};
+  // Only a guess, because several controllers can share a namespace.
+  const unread = { instanceID: connection.instanceID };
+  if (store.problem || store.externalWorkflows.getNamespaceProblem(namespace))
+    return unread;
+  return store.readWorkflow({ namespace, name: workflowRef.name }).then(
+    workflow =>
+      workflow?.metadata.uid === workflowRef.uid
+        ? { instanceID: workflow.metadata.labels?.[INSTANCE_ID_LABEL] }
+        : { workflowDeleted: true },
+    () => unread,
+  );
+}
