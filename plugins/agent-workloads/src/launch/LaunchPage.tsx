@@ -5,7 +5,6 @@ import { GapNotice } from '../shared/components/GapNotice';
 import { EmptyState } from '../shared/components/EmptyState';
 import { Notice } from '../shared/components/Notice';
 import { PageHeader } from '../shared/components/PageHeader';
-import { useEnvironments } from '../shared/hooks/useEnvironments';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { getFormParams, parseSourceRef } from './initialForm';
@@ -20,9 +19,6 @@ export const LaunchPage = () => {
   const [params] = useSearchParams();
   const source = parseSourceRef(params);
   const scheduleRef = parseSourceRef(params, 'schedule');
-  const emptyText = useEnvironments().data?.items.length
-    ? 'launch.pipeline.emptyText'
-    : 'pipelines.emptyAsk';
   return (
     <div style={{ maxWidth: 860 }}>
       <PageHeader
@@ -93,7 +89,7 @@ export const LaunchPage = () => {
                 text={t(
                   items.some(each => each.isLauncher === false)
                     ? 'launch.pipeline.restrictedText'
-                    : emptyText,
+                    : 'launch.pipeline.emptyText',
                 )}
               />
             )}

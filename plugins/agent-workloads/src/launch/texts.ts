@@ -38,7 +38,7 @@ export const launchMessages = {
     restrictedText:
       'You aren’t among the launchers of any pipeline. Each pipeline’s page says who can launch it.',
     emptyText:
-      'Create one with the “Agent pipeline” template, or label a WorkflowTemplate agent-workloads.io/pipeline="true". If pipelines exist, check on the Setup page that you have the agentworkload.environment.read permission.',
+      'Ask a platform engineer to add a pipeline, or to connect your namespace and list its WorkflowTemplates. If pipelines exist, check your permissions on the Setup page.',
     noMatch: 'No matching pipelines',
     where: '{{namespace}} on {{cluster}}',
     fixed:

@@ -102,8 +102,14 @@ it('links only to templates and environments that the catalog has', async () => 
 
 it('says that nothing can be launched where only approval requests are installed', async () => {
   const pipelines = [{ ...aPipeline('a', 'approvals'), forPrograms: true }];
-  await renderPages('/launch', { ...INVENTORY, pipelines });
+  const { container } = await renderPages('/launch', {
+    ...INVENTORY,
+    pipelines,
+  });
   expect(await screen.findByText('No pipelines available')).toBeVisible();
+  expect(container).not.toHaveTextContent(
+    /agent(?! workloads)|objective|environment/i,
+  );
 });
 
 describe('a pipeline with launchers', () => {

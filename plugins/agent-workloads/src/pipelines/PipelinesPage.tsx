@@ -59,7 +59,10 @@ export const PipelinesPage = () => {
       return { title: t('updates.none'), text: t('updates.noneText') };
     return createLink
       ? { title: t('pipelines.empty'), text: t('pipelines.emptyText') }
-      : { title: t('launch.pipeline.empty'), text: t('pipelines.emptyAsk') };
+      : {
+          title: t('launch.pipeline.empty'),
+          text: t('launch.pipeline.emptyText'),
+        };
   };
   return (
     <>

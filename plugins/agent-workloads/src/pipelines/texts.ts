@@ -29,8 +29,6 @@ export const pipelineMessages = {
     successor:
       'A new pipeline named {{name}} inherits its denials, daily limits, budget and emergency stops, but not its auto-approval rules.',
   },
-  emptyAsk:
-    'Ask a platform engineer to connect your namespace and list its WorkflowTemplates. If pipelines exist, check your permissions on the Setup page.',
   namespace: 'Namespace',
   total_one: '{{count}} pipeline',
   total_other: '{{count}} pipelines',
