@@ -182,7 +182,7 @@ export const WorkloadTable = (props: {
         links,
         showsOwner,
         getId(run),
-        [...(valuesByRun.get(run)?.keys() ?? [])].join(),
+        JSON.stringify([...(valuesByRun.get(run) ?? [])]),
         selection?.chosen,
         run.batch && batches,
       ]}

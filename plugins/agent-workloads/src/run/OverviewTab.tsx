@@ -60,7 +60,7 @@ export const OverviewTab = ({ workload, attempt }: AttemptProps) => {
       >
         {view =>
           view.nodes.length > 0 ? (
-            <StepsSection workload={workload} view={view} />
+            <StepsSection key={attempt} workload={workload} view={view} />
           ) : (
             !hasCard && (
               <EmptyState

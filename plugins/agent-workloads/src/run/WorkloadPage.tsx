@@ -64,7 +64,9 @@ export const WorkloadPage = () => {
         list,
       }}
     >
-      {workload => <WorkloadContent workload={workload} list={list} />}
+      {workload => (
+        <WorkloadContent key={workload.uid} workload={workload} list={list} />
+      )}
     </Await>
   );
 };

@@ -104,7 +104,7 @@ it('lists a step before those that depend on it', async () => {
   );
 });
 
-it('shows the pod and the error of the selected try', async () => {
+it('shows the pod and the error of the selected try, without the outputs of the last', async () => {
   const tries: NodeView['tries'] = [
     {
       id: 'first',
@@ -114,13 +114,28 @@ it('shows the pod and the error of the selected try', async () => {
     },
     { id: 'second', phase: 'Running', podName: 'run-build-42' },
   ];
-  mockSteps({ build: 'Running' }, { build: { tries } });
-  await renderJob('overview');
+  const outputs = [{ name: 'rows', value: '4711' }];
+  mockSteps({ build: 'Running' }, { build: { tries, inputs: [], outputs } });
+  // Another attempt has left its try in the URL.
+  await renderJob('overview?try=first');
+  expect(await screen.findByText('4711')).toBeVisible();
   await userEvent.selectOptions(await screen.findByLabelText('Try'), 'first');
   await expectLog('log of first in main');
   expect(screen.getByRole('region', { name: 'build' })).toHaveTextContent(
-    /Exit code 3.*StatusFailed.*Podrun-build-7/s,
+    /Exit code 3.*StatusFailed.*Podrun-build-7.*only for the last try/s,
   );
+  expect(screen.queryByText('4711')).toBeNull();
+});
+
+it("says that a step's values are hidden, and not that it has none", async () => {
+  mockSteps(
+    { build: 'Running' },
+    { build: { startedAt: '2027-01-01T10:00:00Z' } },
+  );
+  await renderJob('overview');
+  const panel = await screen.findByRole('region', { name: 'build' });
+  expect(panel).toHaveTextContent('you need the agentworkload.artifact.read');
+  expect(panel).not.toHaveTextContent('has no inputs');
 });
 
 it('shows the pod, images and containers of a single step, without buttons for a graph', async () => {

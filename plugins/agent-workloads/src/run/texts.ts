@@ -165,6 +165,9 @@ export const workloadMessages = {
     noInputs: 'This step has no inputs.',
     noOutputs: 'This step has no outputs.',
     noOutputsYet: 'This step has no outputs yet.',
+    lastTryOutputs: 'Outputs are shown only for the last try.',
+    hiddenValues:
+      'To see this step’s inputs and outputs, you need the agentworkload.artifact.read permission.',
     retry: 'Try {{number}}',
     retryAfter: 'Try {{number}} · last: {{problem}}',
     waits: 'This step needs no approval. It waits to be resumed in Argo.',

@@ -110,6 +110,7 @@ function OneStep(props: Props & { step: NodeView; parentId?: string }) {
   return (
     <StepPanel
       step={shownTry}
+      isEarlierTry={shownTry !== step}
       gate={gate}
       answers={answers}
       gateLink={

@@ -52,6 +52,7 @@ const useStyles = makeStyles(theme => ({
 
 type Props = {
   step: NodeView;
+  isEarlierTry: boolean;
   /** State of the gate, if the step is one. */
   gate?: GateState;
   answers?: string;
@@ -72,6 +73,7 @@ const SEAL = / \[resolution [0-9a-f]{16} [0-9a-f]{64}\]$/;
 /** All details of one step. */
 export const StepPanel = ({
   step,
+  isEarlierTry,
   gate,
   answers,
   gateLink,
@@ -84,6 +86,9 @@ export const StepPanel = ({
   // While a step waits for its next try, Argo only says for how long.
   const retry = formatRetry(t, step);
   const message = retry ?? answers ?? step.message?.replace(SEAL, '');
+  // The backend gives a started step both lists, unless the user may not see values.
+  const hidesValues = step.startedAt !== undefined && !step.inputs;
+  const noOutputs = step.finishedAt ? 'noOutputs' : 'noOutputsYet';
   return (
     <Section
       title={getStepTitle(step)}
@@ -118,7 +123,10 @@ export const StepPanel = ({
       {log && <div className={classes.log}>{log}</div>}
       <div className={classes.facts}>
         <StepFacts step={step} gate={gate} />
-        {!step.suspend?.beforeStart && (
+        {!step.suspend?.beforeStart && hidesValues && (
+          <Muted as="p">{t('workload.node.hiddenValues')}</Muted>
+        )}
+        {!step.suspend?.beforeStart && !hidesValues && (
           <div className={classes.columns}>
             <Parameters
               title={t('workload.node.inputs')}
@@ -128,9 +136,7 @@ export const StepPanel = ({
             <Parameters
               title={t('workload.node.outputs')}
               none={t(
-                step.finishedAt
-                  ? 'workload.node.noOutputs'
-                  : 'workload.node.noOutputsYet',
+                `workload.node.${isEarlierTry ? 'lastTryOutputs' : noOutputs}`,
               )}
               items={step.outputs ?? []}
             />

@@ -7,7 +7,8 @@ export function useShownTry(step: NodeView): NodeView {
   const earlier = step.tries
     ?.slice(0, -1)
     .find(({ id }) => id === params.get('try'));
-  if (!earlier) return step;
+  // As for the log, a try counts only while its step is selected.
+  if (!earlier || params.get('node') !== step.id) return step;
   const { phase, startedAt, finishedAt, message, podName } = earlier;
   return {
     ...step,
@@ -19,6 +20,7 @@ export function useShownTry(step: NodeView): NodeView {
     // These describe the last try.
     blocked: undefined,
     exitCode: undefined,
+    outputs: undefined,
     tries: undefined,
   };
 }
