@@ -3,6 +3,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import TextField from '@material-ui/core/TextField';
 import Autocomplete from '@material-ui/lab/Autocomplete';
 import { useText } from '../shared/hooks/useText';
+import { filterChoices } from './filterChoices';
 
 const useStyles = makeStyles({
   // As in a dropdown, a choice can only be replaced.
@@ -37,6 +38,7 @@ export const SearchableChoice = (props: {
       autoHighlight
       value={isChosen ? value : null}
       options={[...labels.keys()]}
+      filterOptions={(_, { inputValue }) => filterChoices(labels, inputValue)}
       getOptionLabel={option => labels.get(option) ?? option}
       noOptionsText={t('launch.form.noMatch')}
       onChange={(_, option) => option !== null && onChange(option)}

@@ -4,6 +4,7 @@ it.each([
   ['eu, us', { default: '["eu"]' }, true],
   ['[eu]', { description: 'A JSON list' }, true],
   ['[{"name": "a"]', {}, true],
+  ['{“name”: “a”}', {}, true],
   ['["us"]', { default: '["eu"]' }, false],
   ['', { default: '["eu"]' }, false],
   ['***', { default: '["eu"]' }, false],

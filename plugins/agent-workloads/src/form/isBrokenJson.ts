@@ -1,8 +1,8 @@
 import { MASK } from './secretValues';
 
 const COLLECTION = /^\s*[[{]/;
-/** Not a regular expression such as `[a-z]+`, or a script such as `[ -f x ]`. */
-const CLEARLY_JSON = /^\s*(\[\s*)?[[{]\s*"/;
+/** Not a regular expression such as `[a-z]+`, or a script such as `[ -f x ]`. Chats and word processors curl quotes. */
+const CLEARLY_JSON = /^\s*(\[\s*)?[[{]\s*["“”„]/;
 
 /** Argo's parameters have no type, so the default, the description and the value itself say whether JSON is meant. */
 export function isBrokenJson(

@@ -10,7 +10,9 @@ const ATTEMPT_NAME = /^(.+)-([1-9]\d{0,5})$/;
 /** Argo's limit, because it puts the name in a label. */
 const MAX_WORKFLOW_NAME_LENGTH = 63;
 /** A row shows a value as `name: value`. Names aren't searched. */
-const PARAMETER_NAME = /^[\w.-]+(?:=|:\s+)(?=\S)/;
+const PARAMETER_NAME = /^[\w.-]+(?:=|:\s+)(?=[^\s=])/;
+/** People quote a phrase, or paste a value from a command. Any text with the quotes also matches without them. */
+const QUOTED = /^["'`“”„‘’«»]*(.+?)["'`“”‘’«»]*$/s;
 const WORD = /(?:[\w.-]+:\s+)?\S+/g;
 /** Between the values of a row. */
 const SEPARATOR = '·';
@@ -41,7 +43,10 @@ export function parseSearch(input: string): Search {
 }
 
 function parseTerm(word: string): SearchTerm {
-  const text = word.replace(PARAMETER_NAME, '').replace(KIND, '');
+  const text = unquote(unquote(word).replace(PARAMETER_NAME, '')).replace(
+    KIND,
+    '',
+  );
   const name = toSearchText(text);
   const starts = POD_HASH.test(name)
     ? Array.from(name.matchAll(/-/g), ({ index }) => name.slice(0, index))
@@ -54,4 +59,8 @@ function parseTerm(word: string): SearchTerm {
     return workload ? { name: workload, attempt: Number(attempt) } : [];
   });
   return { text, workflowNames, attempts };
+}
+
+function unquote(text: string): string {
+  return text.replace(QUOTED, '$1');
 }
