@@ -1,15 +1,5 @@
 import type { Connection } from './Connection';
 
-/** Says what Backstage can't do, and what to use instead. Undefined unless the connection is read-only. */
-export function describeReadOnly(
-  connection: Connection | undefined,
-  operation: keyof typeof CONSEQUENCES,
-): string | undefined {
-  return connection?.readOnly
-    ? `The namespace ${connection.namespace} is connected read-only, so ${CONSEQUENCES[operation]}`
-    : undefined;
-}
-
 const CONSEQUENCES = {
   launch: "Backstage can't start runs there. Use Argo",
   decide:
@@ -19,3 +9,13 @@ const CONSEQUENCES = {
     "Backstage can't delete a workload whose run hasn't ended. Stop the run in Argo first",
   write: "Backstage can't change its Workflows",
 };
+
+/** Says what Backstage can't do, and what to use instead. Undefined unless the connection is read-only. */
+export function describeReadOnly(
+  connection: Connection | undefined,
+  operation: keyof typeof CONSEQUENCES,
+): string | undefined {
+  return connection?.readOnly
+    ? `The namespace ${connection.namespace} is connected read-only, so ${CONSEQUENCES[operation]}`
+    : undefined;
+}
