@@ -18,6 +18,8 @@ const PATTERN = new RegExp(FETCHES.join('|'), 'g');
 /** Yarn links the workspaces to each other. */
 const WORKSPACE_FILES =
   /^(yarn\.lock|(e2e|(packages|plugins)\/[^/]+)\/package\.json)$/;
+/** The section of CONTRIBUTING.md that has the commands for after the first release. */
+const AFTER_RELEASE = /^### Edit the docs for the first release\n[^]*?^### /m;
 
 function listFetches(text) {
   const joined = text.replace(/\\\n\s*/g, '');
@@ -58,7 +60,10 @@ it('nothing tells users to fetch our unpublished packages, whose names anybody c
     .filter(file => !WORKSPACE_FILES.test(file))
     .filter(file => existsSync(inRoot(file)))
     .flatMap(file => {
-      const text = readFileSync(inRoot(file), 'utf8');
+      const text = readFileSync(inRoot(file), 'utf8').replace(
+        AFTER_RELEASE,
+        '',
+      );
       return text.includes('agent-workloads')
         ? listFetches(text).map(command => `${file}: ${command}`)
         : [];
