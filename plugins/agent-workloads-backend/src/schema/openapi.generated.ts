@@ -13808,7 +13808,7 @@ export const spec = {
           },
           "canStop": {
             "type": "boolean",
-            "description": "True if the caller may create an emergency stop for at least one scope."
+            "description": "True if the caller may create an emergency stop for at least one scope. False if the backend has only read-only connections."
           }
         }
       },

@@ -3788,7 +3788,7 @@ components:
       properties:
         items: { type: array, description: 'The active stops that the caller may view, and those released in the last 7 days.', items: { $ref: '#/components/schemas/EmergencyStop' } }
         problems: { type: array, description: "A message for each cluster whose emergency stops can't be read. As a precaution, nothing starts in those clusters.", items: { type: string } }
-        canStop: { type: boolean, description: True if the caller may create an emergency stop for at least one scope. }
+        canStop: { type: boolean, description: True if the caller may create an emergency stop for at least one scope. False if the backend has only read-only connections. }
     ModelUsage:
       type: object
       description: The language model usage and cost that an attempt's steps reported.

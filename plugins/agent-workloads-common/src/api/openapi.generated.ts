@@ -4878,7 +4878,7 @@ export interface components {
             items: components["schemas"]["EmergencyStop"][];
             /** @description A message for each cluster whose emergency stops can't be read. As a precaution, nothing starts in those clusters. */
             problems: string[];
-            /** @description True if the caller may create an emergency stop for at least one scope. */
+            /** @description True if the caller may create an emergency stop for at least one scope. False if the backend has only read-only connections. */
             canStop: boolean;
         };
         /** @description The language model usage and cost that an attempt's steps reported. */

@@ -1,4 +1,4 @@
-import { screen } from '@testing-library/react';
+import { screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { renderPages } from '../__testUtils__';
 
@@ -59,6 +59,12 @@ it.each([
   expect(
     await screen.findByRole('tab', { name, selected: true }),
   ).toBeVisible();
+});
+
+it('offers no launch where there are only runs to look at', async () => {
+  await renderPages('', { pipelines: [], environments: [] });
+  await screen.findByRole('tab', { name: 'Insights' });
+  await waitFor(() => expect(screen.queryByText('Launch workload')).toBeNull());
 });
 
 it('explains an unknown address', async () => {

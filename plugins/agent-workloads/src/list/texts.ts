@@ -99,7 +99,7 @@ export const listMessages = {
   next: 'Next page',
   empty: {
     title: 'No workloads yet',
-    text: 'Launch one to see it here. Runs that have left the cluster are under History.',
+    text: 'Runs appear here as soon as they start. Those that have left the cluster are under History.',
   },
   showArchive: 'Show earlier runs',
   archiveEmpty: {

@@ -21,6 +21,7 @@ import {
   assertPerson,
   canonicalJson,
   CONTENT_PERMISSIONS,
+  type ClusterStore,
   describeReadOnly,
   getClusterOrThrow,
   getClusterTemplates,
@@ -88,7 +89,10 @@ export class AuthorizedStops {
         ({ store, copy, error }) =>
           copy?.problem ?? (isReachable(store) ? error : undefined) ?? [],
       ),
-      canStop: caller.person !== undefined && !caller.stoppable.isDenied,
+      canStop:
+        caller.person !== undefined &&
+        !caller.stoppable.isDenied &&
+        !registry.leases.every(({ store }) => isOnlyRead(store)),
     };
   }
 
@@ -342,4 +346,16 @@ function assertAllowed(scope: StoredStop['scope'], caller: StopCaller): void {
         namespace ? `in ${cluster}/${namespace}` : 'in all namespaces'
       }`,
     );
+}
+
+/** A stop would look effective in such a cluster, but hold nothing. */
+function isOnlyRead(store: ClusterStore): boolean {
+  const { watchesAll, namespaces, connections, patterns } = store;
+  const entries = [
+    ...namespaces.map(name => connections.get(name)),
+    ...patterns,
+  ];
+  return (
+    !watchesAll && entries.length > 0 && entries.every(each => each?.readOnly)
+  );
 }

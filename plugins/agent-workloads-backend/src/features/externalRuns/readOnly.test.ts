@@ -44,6 +44,19 @@ it('shows a suspend step as a pause, and neither offers nor accepts a stop', asy
   expect(checkLeftovers(run.store, readOnly)).toEqual([]);
 });
 
+it('offers no emergency stop if every namespace is read-only', async () => {
+  const run = await startPaused();
+  const canStop = async (namespaces: string[]) => {
+    Object.defineProperties(run.store, {
+      watchesAll: { value: false, configurable: true },
+      namespaces: { value: namespaces, configurable: true },
+    });
+    return (await run.call('get', '/emergency-stops')).body.canStop;
+  };
+  expect(await canStop(['demo'])).toBe(false);
+  expect(await canStop(['demo', 'agents'])).toBe(true);
+});
+
 it('opens a gate at a waiting pause when the connection becomes writable', async () => {
   const run = await startPaused();
   run.store.connections.set('demo', writable);

@@ -1,12 +1,13 @@
 import { useId } from 'react';
 import Button from '@material-ui/core/Button';
+import { useHasNoPipelines } from '../hooks/useHasNoPipelines';
 import { useMayLaunch } from '../hooks/useMayLaunch';
 import { ButtonLink } from './ButtonLink';
 import { useText } from '../hooks/useText';
 import { ButtonRow } from './ButtonRow';
 import { Muted } from './Muted';
 
-/** A link to the launch page, or the reason why the user can't launch. */
+/** A link to the launch page, or the reason why the user can't launch. Nothing if there are no pipelines. */
 export const LaunchLink = (props: {
   to: string;
   /** Where the user wants to launch. Default: anywhere. */
@@ -15,7 +16,9 @@ export const LaunchLink = (props: {
   const { to, environmentRef } = props;
   const t = useText();
   const reason = useId();
-  if (useMayLaunch(environmentRef)) {
+  const mayLaunch = useMayLaunch(environmentRef);
+  if (useHasNoPipelines()) return null;
+  if (mayLaunch) {
     return (
       <ButtonLink to={to} variant="contained" color="primary">
         {t('list.launch')}
