@@ -1,13 +1,13 @@
 import type { Gap } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Clusters } from '../../kube/Clusters';
 import { findWorkloadGaps, getWatchedCaches } from '../inventory/cacheGaps';
-import { filterPatternGaps, summarizeGaps } from '../inventory/patternGaps';
+import { summarizeGaps } from '../inventory/patternGaps';
 import { type AllowedNamespaces, toNamespaceRef } from '../permissions';
 import type { ScopeQuery } from './entityScope';
 
 /**
- * The unreadable clusters and namespaces that may have runs or pipelines of an entity. Among a pattern's many namespaces,
- * one is often broken, so those count only if the entity owns them, names them, or has `found` a run there.
+ * The unreadable clusters and namespaces that may have runs or pipelines of an entity. Among many namespaces, one is
+ * often broken, so it counts only if the entity owns it, names it, or has `found` a run or a pipeline there.
  */
 export function findEntityGaps(
   clusters: Clusters,
@@ -19,17 +19,16 @@ export function findEntityGaps(
     gap => queries.some(query => mayReach(query, gap)),
   );
   const used = new Set(found.map(toNamespaceRef));
-  const concerning = filterPatternGaps(
-    clusters,
-    gaps,
-    connection =>
-      used.has(toNamespaceRef(connection)) ||
-      queries.some(
-        ({ owner, namespace }) =>
-          owner === connection.owner.toLowerCase() ||
-          namespace === connection.namespace,
-      ),
-  );
+  const concerning = gaps.filter(({ cluster, namespace }) => {
+    if (!namespace || used.has(toNamespaceRef({ cluster, namespace })))
+      return true;
+    const owner = clusters.get(cluster)?.connections.get(namespace)?.owner;
+    return queries.some(
+      query =>
+        query.namespace === namespace ||
+        (owner && query.owner === owner.toLowerCase()),
+    );
+  });
   return summarizeGaps(clusters, concerning);
 }
 

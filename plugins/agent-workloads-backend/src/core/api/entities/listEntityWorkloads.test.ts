@@ -156,20 +156,19 @@ it("finds the runs in all of a system's many environments", async () => {
   expect(await listNames(system)).toEqual(['live']);
 });
 
-it("names what it can't read, but a pattern's namespace only for the entities that it concerns", async () => {
+it("names what it can't read, but a namespace only for the entities that it concerns", async () => {
   const listGaps = async (query: string) => (await get(query)).incomplete;
   const owner = 'group:default/data';
   const demo = [{ cluster: 'embedded', namespace: 'demo' }];
   api.store.workloads.unlisted.set('demo', 'Forbidden');
-  expect(await listGaps(SHOP)).toMatchObject(demo);
+  expect(
+    await listGaps(`${SHOP}&cluster=embedded&namespace=demo`),
+  ).toMatchObject(demo);
   expect(
     await listGaps(`${SHOP}&cluster=embedded&namespace=other`),
   ).toBeUndefined();
 
-  api.store.connections.set(
-    'demo',
-    aConnectedNamespace({ owner, pattern: 'de*' }),
-  );
+  api.store.connections.set('demo', aConnectedNamespace({ owner }));
   expect(await listGaps(SHOP)).toBeUndefined();
   expect(await listGaps(`entityRef=${owner}`)).toMatchObject(demo);
 

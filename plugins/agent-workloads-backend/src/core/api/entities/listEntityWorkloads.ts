@@ -52,7 +52,7 @@ export async function listEntityWorkloads(
   const incomplete = findEntityGaps(
     clusters,
     scope.queries,
-    found.map(({ snapshot }) => snapshot.resource),
+    [...found.map(({ snapshot }) => snapshot.resource), ...scope.places],
     access.visible,
   );
   const labeled = { kubernetesId, namespace: kubernetesNamespace };
