@@ -340,7 +340,7 @@ export interface Config {
        * logs. Without it, approvers see the names of files, but not their contents.
        */
       artifacts?: {
-        /** The S3 bucket in which Argo stores the namespace's artifacts. */
+        /** The bucket in which Argo stores the namespace's artifacts. */
         bucket: string;
         /**
          * The folder in the bucket to which the backend's reads are limited, in which `{namespace}`
@@ -349,7 +349,8 @@ export interface Config {
         prefix?: string;
         /**
          * Selects the entry of `agentWorkloads.artifacts.stores` that has the bucket, by the URL at
-         * which pods reach it. Default: the store in `agentWorkloads.artifacts.s3`.
+         * which pods reach it. A `gcs` artifact repository needs `https://storage.googleapis.com`.
+         * Default: the store in `agentWorkloads.artifacts.s3`.
          */
         endpoint?: string;
       };
@@ -746,6 +747,12 @@ export interface Config {
        * missing file. Default: `10000`.
        */
       timeoutMs?: number;
+      /**
+       * Whether to send requests to all S3 stores through Backstage's proxy, as set up with
+       * `NODE_USE_ENV_PROXY=1` or `global-agent`. Hosts in `NO_PROXY` are still reached directly.
+       * Default: `false`.
+       */
+      useProxy?: boolean;
       /**
        * The URL pattern at which the backend reaches an S3 store that is installed inside an
        * environment, such as `http://{service}.{namespace}.svc:9000`. The backend fills in both

@@ -69,6 +69,7 @@ const listedStoreSchema = strict({
 /** The S3 stores from which the backend reads the files of runs. */
 export const artifactsSchema = z.object({
   timeoutMs: numberInRange(100, 120_000).default(10_000),
+  useProxy: flag,
   /** URL with `{service}` and `{namespace}`. */
   environmentEndpoint: text
     .refine(

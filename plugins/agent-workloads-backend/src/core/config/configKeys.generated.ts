@@ -143,6 +143,7 @@ export const CONFIG_KEYS = {
   },
   "artifacts": {
     "timeoutMs": {},
+    "useProxy": {},
     "environmentEndpoint": {},
     "stores": {
       "endpoint": {},

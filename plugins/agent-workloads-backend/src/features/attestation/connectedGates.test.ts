@@ -88,7 +88,7 @@ function aRun(
           name: 'server',
           s3: { key: 'ours/a.tgz', bucket, endpoint: 'other.example' },
         },
-        { name: 'gcs', gcs: { key: 'ours/a.tgz' } },
+        { name: 'gcs', gcs: { key: 'ours/a.tgz', bucket } },
         { name: 'optional', optional: true },
       ],
     },
@@ -107,15 +107,18 @@ const putGates = (gates: WorkloadGate[]) =>
     }),
   );
 
-async function archive(change: Partial<WorkloadGate>): Promise<void> {
+async function archive(
+  change: Partial<WorkloadGate>,
+  run = aRun('succeeded'),
+): Promise<void> {
   const {
     graph: nodes,
     artifacts,
     trace,
-  } = readWorkflow(aRun('succeeded'), {
+  } = readWorkflow(run, {
     kind: RUN_KINDS.connected,
     prefix: '',
-    connection,
+    connection: api.store.connections.get('demo'),
   });
   const record = anArchivedAttempt(api.store);
   record.spec.orchestration.workflowRef = { ...WORKFLOW, creator: 'ci' };
@@ -267,6 +270,32 @@ it('reads an archived log only while the config allows it, and a pod only of the
   expect((await get(LOG)).text).toBe('pod');
   api.store.put(aWorkflow('waiting', { metadata: { uid: 'later' } }));
   expect((await get(LOG)).body.error.message).toMatch(/stored its log outside/);
+});
+
+it('reads the files and logs of a gcs repository, but not after a move to another service', async () => {
+  const run = aRun('succeeded');
+  const { nodes = {} } = run.status ?? {};
+  const artifactRepository = { gcs: { bucket: 'team' } };
+  const artifacts = [
+    { name: 'plan', path: '/plan.txt', gcs: { key: 'ours/a.tgz' } },
+    { name: 'main-logs', gcs: { key: 'ours/main.log' } },
+  ];
+  run.status = { ...run.status, artifactRepositoryRef: { artifactRepository } };
+  Object.assign(nodes[NODE_IDS.dom] ?? {}, { outputs: { artifacts } });
+  const endpoint = 'https://storage.googleapis.com';
+  api.store.connections.set('demo', {
+    ...connection,
+    artifacts: { bucket: 'team', prefix: 'ours/', endpoint },
+  });
+  await archive({ state: 'Bypassed' }, run);
+  expect((await get(LOG)).text).toBe('stored');
+  expect((await get('/attempts/1/artifacts')).text).toContain('plan.txt');
+
+  api.store.connections.set('demo', connection);
+  expect((await get(LOG)).text).not.toBe('stored');
+  expect((await get('/attempts/1/artifacts')).text).toContain(
+    'gs://team/ours/a.tgz, which',
+  );
 });
 
 it('signs an answer that only the archive has, and never as an approval', async () => {

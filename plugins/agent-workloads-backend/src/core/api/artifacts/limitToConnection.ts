@@ -1,6 +1,7 @@
 import type { Connection } from '../../domain/pipeline/connected/Connection';
-import { formatS3Location } from '../../domain/run/artifactLocation';
+import { formatLocation } from '../../domain/run/artifactLocation';
 import { buildArgoUrl } from '../../domain/run/buildArgoUrl';
+import { isCloudStorage } from '../../domain/run/cloudStorage';
 import {
   isInFolder,
   type RunArtifact,
@@ -16,10 +17,11 @@ export function limitToConnection(
 ): AttemptSnapshot {
   const { kind, files, view } = attempt;
   if (!kind?.usesConnection || !files?.trace) return attempt;
-  const { bucket, prefix = '' } = connection?.artifacts ?? {};
+  const { bucket, prefix = '', endpoint } = connection?.artifacts ?? {};
   const isAllowed = (artifact: RunArtifact) =>
     bucket !== undefined &&
     bucket === files.bucket &&
+    (!artifact.inCloudStorage || isCloudStorage(endpoint)) &&
     isInFolder(artifact, prefix);
   const withdrawn = files.artifacts
     .filter(artifact => !isAllowed(artifact))
@@ -29,10 +31,11 @@ export function limitToConnection(
         step: stored.step,
         artifact: stored.artifact,
         reason: 'elsewhere',
-        problem: `It is stored at ${formatS3Location(
-          files.bucket,
-          stored.key,
-        )}, which ${
+        problem: `It is stored at ${formatLocation({
+          store: stored.inCloudStorage ? 'gcs' : 's3',
+          bucket: files.bucket,
+          key: stored.key,
+        })}, which ${
           connection
             ? "the connection's artifacts setting no longer includes"
             : "Backstage doesn't read, because the namespace is no longer connected"

@@ -10,6 +10,8 @@ export interface RunArtifact {
   isOwn?: true;
   /** True if it is part of a request, and so is stored by the backend instead of in S3. */
   inPortal?: true;
+  /** True if it is a `gcs` artifact. A bucket of the same name in another service has other files. */
+  inCloudStorage?: true;
   /** True in a connected namespace, where names such as `proposal` have no meaning. */
   isPlain?: true;
   /** True if Argo packed it, although its key doesn't say so. Absent in older records. */

@@ -26,7 +26,7 @@ it.each<[string, Partial<ArgoArtifact>, Partial<ArgoArtifact>]>([
   ],
   ['keys that are ambiguous', { s3: { key: 'ours/../a' } }, { s3 }],
   [
-    'Google Cloud Storage at team/ours/a, and Backstage can only read S3',
+    "gs://team/ours/a, but the connection's artifacts.endpoint isn't https://storage.googleapis.com",
     { s3: { key: 'ours/a' } },
     { gcs: { bucket: 'team' } },
   ],
@@ -51,4 +51,42 @@ it.each<[string, Partial<ArgoArtifact>, Partial<ArgoArtifact>]>([
   expect(location && findConnectionProblem(location, connection)).toContain(
     text,
   );
+});
+
+describe('with Cloud Storage', () => {
+  const gcs = { bucket: 'team', keyFormat: 'ours/{{pod.name}}' };
+  const endpoint = 'https://storage.googleapis.com';
+  const findProblem = (
+    output: Partial<ArgoArtifact>,
+    artifactRepository: Partial<ArgoArtifact> = { gcs },
+  ) => {
+    const workflow = aWorkflow('waiting', {
+      status: { artifactRepositoryRef: { artifactRepository } },
+    });
+    const location = locateArtifact(workflow, {} as ArgoNode, {
+      name: 'plan',
+      ...output,
+    });
+    const artifacts = { bucket: 'team', prefix: 'ours/', endpoint };
+    return location
+      ? findConnectionProblem(location, { ...connection, artifacts })
+      : 'not stored';
+  };
+
+  it('allows a key in the repository, which Argo prefers to an s3 section', () => {
+    const output = { gcs: { key: 'ours/a' } };
+    expect(findProblem(output)).toBeUndefined();
+    expect(findProblem(output, { s3, gcs })).toBeUndefined();
+  });
+
+  it.each<[string, Partial<ArgoArtifact>]>([
+    [
+      'gs://team/theirs/a, but Backstage may only',
+      { gcs: { key: 'theirs/a' } },
+    ],
+    ['gs://other/ours/a, but', { gcs: { bucket: 'other', key: 'ours/a' } }],
+    ['instead of storage.googleapis.com', { s3: { ...s3, key: 'ours/a' } }],
+  ])('says "%s"', (text, output) => {
+    expect(findProblem(output)).toContain(text);
+  });
 });

@@ -2,21 +2,24 @@ import type { Connection } from '../pipeline/connected/Connection';
 import { truncate } from '../text';
 import type { ArgoArtifact, ArgoNode, Workflow } from '../argo/types';
 import { findNodeTemplate } from '../argo/templates/resolveTemplate';
+import { CLOUD_STORAGE_URL, isCloudStorage } from './cloudStorage';
 import { isInFolder } from './RunArtifact';
 
-/** By Argo's field for each kind of location. */
+/** By Argo's field for each kind of location. If there are several, Argo uses the first in this order. */
 const STORES: Readonly<Record<string, string>> = {
-  s3: 'S3',
-  gcs: 'Google Cloud Storage',
+  artifactory: 'Artifactory',
   azure: 'Azure Blob Storage',
-  oss: 'Alibaba Cloud OSS',
+  git: 'Git',
+  gcs: 'Google Cloud Storage',
   hdfs: 'HDFS',
   http: 'an HTTP server',
-  git: 'Git',
-  artifactory: 'Artifactory',
+  oss: 'Alibaba Cloud OSS',
   raw: 'the Workflow itself',
+  s3: 'S3',
   plugin: 'an artifact plugin',
 };
+/** Those that a connection can allow, with the scheme of their URLs. */
+const SCHEMES: Readonly<Record<string, string>> = { s3: 's3', gcs: 'gs' };
 const MAX_PATH_LENGTH = 400;
 
 interface ArtifactLocation {
@@ -42,7 +45,7 @@ export function locateArtifact(
   const archive = readLocation(
     findNodeTemplate(workflow, node)?.archiveLocation,
   );
-  if (stated.store !== 's3') {
+  if (!SCHEMES[stated.store]) {
     const base = [stated, archive, repository].find(
       each => each?.store === stated.store && each.bucket,
     );
@@ -50,7 +53,7 @@ export function locateArtifact(
   }
   // Argo takes only the key from a location that is incomplete.
   const own = [stated, archive].find(
-    each => each?.store === 's3' && each.bucket && each.endpoint,
+    each => each?.bucket && (each.store === 's3' ? each.endpoint : each.key),
   );
   const hasOtherRepository =
     workflow.status?.artifactRepositoryRef?.artifactRepository !== undefined;
@@ -89,11 +92,16 @@ export function findConnectionProblem(
 ): string | undefined {
   const allowed = connection?.artifacts;
   const { store, key, endpoint, bucket = allowed?.bucket } = location;
+  if (!SCHEMES[store]) return describeOtherStore(location);
   const explain = (reason: string) => describeLocation(location, reason);
   if (!connection) return explain('the namespace is no longer connected');
-  if (!allowed || store !== 's3')
+  if (!allowed)
     return explain(
       "the namespace's connection has no artifacts setting. An administrator can add it",
+    );
+  if (store === 'gcs' && !isCloudStorage(allowed.endpoint))
+    return explain(
+      `the connection's artifacts.endpoint isn't ${CLOUD_STORAGE_URL}. An administrator can set it`,
     );
   if (bucket !== allowed.bucket)
     return explain(`the connection's artifacts.bucket is ${allowed.bucket}`);
@@ -127,13 +135,16 @@ export function describeKeyProblem(
   );
 }
 
-/** No setting helps with another store, so `reason` applies only to S3. */
-function describeLocation(
-  { store, bucket, key }: ArtifactLocation,
-  reason: string,
-): string {
-  if (store === 's3')
-    return `It is stored at ${formatS3Location(bucket, key)}, but ${reason}.`;
+function describeLocation(location: ArtifactLocation, reason: string): string {
+  return `It is stored at ${formatLocation(location)}, but ${reason}.`;
+}
+
+/** For a store that no setting makes readable. */
+export function describeOtherStore({
+  store,
+  bucket,
+  key,
+}: ArtifactLocation): string {
   const path = truncate(
     [bucket, key].filter(Boolean).join('/'),
     MAX_PATH_LENGTH,
@@ -143,11 +154,15 @@ function describeLocation(
   }, and Backstage can only read S3.`;
 }
 
-export function formatS3Location(
-  bucket: string | undefined,
-  key: string,
-): string {
-  return truncate(bucket ? `s3://${bucket}/${key}` : key, MAX_PATH_LENGTH);
+export function formatLocation({
+  store,
+  bucket,
+  key,
+}: ArtifactLocation): string {
+  return truncate(
+    bucket ? `${SCHEMES[store]}://${bucket}/${key}` : key,
+    MAX_PATH_LENGTH,
+  );
 }
 
 /** Argo's endpoints have no scheme. A bucket's name is unique in all regions of AWS. */

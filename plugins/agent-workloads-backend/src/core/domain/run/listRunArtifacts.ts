@@ -2,6 +2,7 @@ import type { Connection } from '../pipeline/connected/Connection';
 import type { ArgoArtifact, ArgoNode, Workflow } from '../argo/types';
 import {
   describeKeyProblem,
+  describeOtherStore,
   findConnectionProblem,
   locateArtifact,
 } from './artifactLocation';
@@ -30,11 +31,15 @@ export function listRunArtifacts(
     for (const output of node.outputs?.artifacts ?? []) {
       const { name, s3 } = output;
       const ref = { nodeId: node.id, step: node.displayName, artifact: name };
-      const key = typeof s3?.key === 'string' ? s3.key : '';
+      const location = locateArtifact(workflow, node, output);
+      const stated = kind.usesConnection ? location?.key : s3?.key;
+      const key = typeof stated === 'string' ? stated : '';
       const artifact: RunArtifact = {
         ...ref,
         key,
         ...(name.endsWith('-logs') && !logs.has(name) && { isOwn: true }),
+        ...(kind.usesConnection &&
+          location?.store === 'gcs' && { inCloudStorage: true }),
         ...(isPacked(output) &&
           !hasArchiveExtension(key) && { isPacked: true }),
         ...(!kind.hasProposals && {
@@ -42,16 +47,18 @@ export function listRunArtifacts(
           isPlain: true,
         }),
       };
-      const location = locateArtifact(workflow, node, output);
       let problem: string | undefined;
       if (location && kind.usesConnection)
         problem = findConnectionProblem(location, connection);
       else if (location && !isInFolder(artifact, prefix))
-        problem = describeKeyProblem(
-          location,
-          prefix,
-          "Let the environment's artifact repository choose the key",
-        );
+        problem =
+          location.store !== 's3'
+            ? describeOtherStore(location)
+            : describeKeyProblem(
+                location,
+                prefix,
+                "Let the environment's artifact repository choose the key",
+              );
       if (location && !problem) readable.push(artifact);
       else
         unread.push({

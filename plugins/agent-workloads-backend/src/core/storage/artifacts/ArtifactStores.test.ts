@@ -1,5 +1,7 @@
+import http from 'node:http';
 import { ENVIRONMENT_CONFIGMAP } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ServiceUnavailableError } from '@backstage/errors';
+import { aConnectedNamespace } from '../../../testUtils/aConnectedNamespace';
 import { InMemoryClusterStore } from '../../../testUtils/InMemoryClusterStore';
 import { startS3 } from './__testUtils__/startS3';
 import { ArtifactStores } from './ArtifactStores';
@@ -38,7 +40,7 @@ afterEach(() => {
 });
 
 /** An environment whose ConfigMap names this endpoint. */
-function setUp(endpoint = 'http://minio:9000') {
+function setUp(endpoint = 'http://minio:9000', useProxy?: boolean) {
   const cluster = new InMemoryClusterStore({ namespaces: ['team-a'] });
   cluster.put(anEnvironment('team-a', { s3_endpoint: endpoint }));
   const setKey = (accessKeyId: string) =>
@@ -55,6 +57,7 @@ function setUp(endpoint = 'http://minio:9000') {
         secretAccessKey: 'secret',
       },
       environmentEndpoint: `${s3.url}/{service}.{namespace}`,
+      useProxy,
     }),
   );
   const read = () =>
@@ -136,4 +139,58 @@ it('takes no file for missing because the Secret is, and tries again', async () 
   await read();
   expect(requests).toEqual(['late /minio.team-a/team-a/runs/report.md']);
   stores.close();
+});
+
+it.each([
+  ['https://s3.example.com', undefined, 0],
+  ['https://s3.example.com', true, 1],
+  ['http://minio:9000', true, 1],
+])(
+  "asks Backstage's agent for %s, with useProxy: %s",
+  async (url, useProxy, calls) => {
+    const connect = jest.spyOn(http.globalAgent, 'createConnection');
+    const { read, stores } = setUp(url, useProxy);
+    const object = await read();
+    expect(connect).toHaveBeenCalledTimes(calls);
+    object?.body.destroy();
+    stores.close();
+  },
+);
+
+it('reads a bucket of Cloud Storage from no other service', async () => {
+  const endpoint = 'https://storage.googleapis.com';
+  const urls: unknown[] = [];
+  const google = await startS3(({ url }, res) => res.end(`${urls.push(url)}`));
+  const cluster = new InMemoryClusterStore();
+  const stores = new ArtifactStores(
+    aStoresConfig({
+      s3: { endpoint: s3.url, accessKeyId: 'shared', secretAccessKey: 'x' },
+      stores: [
+        {
+          endpoint: google.url,
+          podEndpoint: endpoint,
+          namespaces: ['team-a'],
+          accessKeyId: 'GOOG1',
+          secretAccessKey: 'x',
+        },
+      ],
+    }),
+  );
+  const readIn = (namespace: string) => {
+    const artifacts = { bucket: 'team-a', prefix: '', endpoint };
+    cluster.connections.set(
+      namespace,
+      aConnectedNamespace({ namespace, artifacts }),
+    );
+    return stores.forNamespace(cluster, namespace)?.read(LOCATION, { signal });
+  };
+  try {
+    await readIn('team-a');
+    await expect(readIn('team-b')).rejects.toThrow(/no HMAC key/);
+    expect(urls).toEqual(['/team-a/runs/report.md']);
+    expect(requests).toEqual([]);
+  } finally {
+    stores.close();
+    google.close();
+  }
 });

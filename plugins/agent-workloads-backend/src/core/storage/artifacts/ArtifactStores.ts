@@ -95,8 +95,10 @@ export class ArtifactStores {
   }
 
   #openConfigured(s3: S3Config, source: string): S3ArtifactStore {
+    const { useProxy } = this.#config.artifacts;
     const store =
-      this.#configuredStores.get(s3) ?? new S3ArtifactStore({ ...s3, source });
+      this.#configuredStores.get(s3) ??
+      new S3ArtifactStore({ ...s3, source, useProxy });
     this.#configuredStores.set(s3, store);
     return store;
   }
@@ -114,6 +116,7 @@ export class ArtifactStores {
         endpoint,
         region,
         forcePathStyle: true,
+        useProxy: this.#config.artifacts.useProxy,
         credentials: () => readCredentials(cluster, namespace),
         source: `the Secret ${OBJECT_STORE_SECRET} in ${namespace}`,
       });

@@ -19,9 +19,11 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { S3Config } from '../../config/artifactsConfig';
 import { describeCertificateError } from '../../domain/describeCertificateError';
+import { isCloudStorage } from '../../domain/run/cloudStorage';
 import { getErrorMessage } from '../../domain/text';
 import { AccessDeniedError } from './AccessDeniedError';
 import { findAwsDomain, resolveRegionalEndpoint } from './awsEndpoint';
+import { borrowGlobalAgents } from './borrowGlobalAgents';
 
 const CONNECT_TIMEOUT_MS = 3_000;
 /** Without data for this time, the store counts as unavailable. */
@@ -34,6 +36,8 @@ type S3Options = Omit<S3Config, 'credentials'> &
   Pick<S3ClientConfig, 'credentials'> & {
     /** Where the credentials are set, for error messages. */
     source?: string;
+    /** True if requests take Backstage's proxy. The SDK's requests to STS then take it too. */
+    useProxy?: boolean;
   };
 
 /** Reads artifacts from an S3 store. */
@@ -58,8 +62,11 @@ export class S3ArtifactStore implements ArtifactStore {
       requestHandler: {
         connectionTimeout: CONNECT_TIMEOUT_MS,
         socketTimeout: IDLE_TIMEOUT_MS,
+        ...(options.useProxy && borrowGlobalAgents()),
       },
     });
+    if ([options.endpoint, options.podEndpoint].some(isCloudStorage))
+      omitOperationId(this.#client);
   }
 
   async read(
@@ -155,6 +162,14 @@ export class S3ArtifactStore implements ArtifactStore {
   #translate(error: unknown, { bucket, key }: ArtifactLocation): Error {
     // This error already explains why there are no credentials.
     if (error instanceof ServiceUnavailableError) return error;
+    const proxyFailure = this.#options.useProxy && findProxyFailure(error);
+    // Without the cause, whose message can have the proxy's URL with its password.
+    if (proxyFailure)
+      return new ServiceUnavailableError(
+        `The S3 service ${
+          this.#displayName
+        } can't be reached (${proxyFailure}). Check that Backstage's proxy allows it, or add its host to NO_PROXY`,
+      );
     const { name, $metadata } = error as {
       name?: string;
       $metadata?: { httpStatusCode?: number };
@@ -188,6 +203,32 @@ export class S3ArtifactStore implements ArtifactStore {
       error,
     );
   }
+}
+
+/** The SDK adds `x-id` to some URLs, and Cloud Storage can refuse query parameters that it doesn't know. */
+function omitOperationId(client: S3Client): void {
+  client.middlewareStack.add(
+    next => args => {
+      const { query } = args.request as { query?: Record<string, unknown> };
+      delete query?.['x-id'];
+      return next(args);
+    },
+    { step: 'build' },
+  );
+}
+
+/** A refused tunnel, or an answer without an error code of S3. A proxy's 404 doesn't mean that a file is missing. */
+function findProxyFailure(error: unknown): string | undefined {
+  const { code, statusCode, Code, $metadata } = error as {
+    code?: string;
+    statusCode?: number;
+    Code?: string;
+    $metadata?: { httpStatusCode?: number };
+  };
+  if (code === 'ERR_PROXY_TUNNEL')
+    return statusCode ? `HTTP ${statusCode}` : 'the proxy opened no tunnel';
+  const status = $metadata?.httpStatusCode;
+  return status && !Code ? `HTTP ${status}` : undefined;
 }
 
 /** The bucket's region, if AWS refused a request because it went to another one. */

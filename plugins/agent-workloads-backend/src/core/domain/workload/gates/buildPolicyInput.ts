@@ -79,10 +79,11 @@ export function buildPolicyInput(options: {
         ({ nodeId, artifact: name }) =>
           nodeId === artifact.nodeId && name === artifact.artifact,
       );
+      const scheme = artifact.inCloudStorage ? 'gs' : 's3';
       return {
         step: artifact.step,
         name: artifact.artifact,
-        uri: `${artifact.inPortal ? 'portal:' : `s3://${bucket}`}/${
+        uri: `${artifact.inPortal ? 'portal:' : `${scheme}://${bucket}`}/${
           artifact.key
         }`,
         ...(files.length > 0 && {
