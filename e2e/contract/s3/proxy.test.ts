@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { inspect } from 'node:util';
+// eslint-disable-next-line @backstage/no-forbidden-package-imports -- the backend's own tests can't load the S3 server
 import { S3ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/storage/artifacts/S3ArtifactStore';
 import { startS3 } from '@agent-workloads/dev-cluster/src/services/s3/startS3';
 import type { Service } from '@agent-workloads/dev-cluster/src/services/Service';

@@ -26,9 +26,7 @@ export function readUsage({ clusters, approvalsConfig }: CoreServices): Usage {
   const onlyConnected = entries.length > 0 && !hasRequests && !hasAgents;
   return {
     onlyConnected,
-    hasGates:
-      !onlyConnected ||
-      entries.some(entry => !('readOnly' in entry && entry.readOnly)),
+    hasGates: !onlyConnected || entries.some(({ readOnly }) => !readOnly),
     hasRequests,
   };
 }
