@@ -1,9 +1,4 @@
 /** Measures `GET /insights` with 1,000 and with 100,000 archived attempts, on PostgreSQL and SQLite. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { startPostgres } from '@agent-workloads/dev-cluster/src/services/postgres/startPostgres';
-import { freePort } from '@agent-workloads/dev-cluster/test/ports';
 import {
   agentWorkloadReadPermission,
   type Insights,
@@ -21,6 +16,7 @@ import {
 } from './backend';
 import { checkLimit } from './checkLimit';
 import { startList } from './startList';
+import { withDatabases } from './withDatabases';
 
 const SIZES = [1_000, 100_000];
 const SPREADS = { year: 365, week: 7 };
@@ -162,44 +158,29 @@ async function compare(databases: readonly Knex[], days: number) {
   }
 }
 
+async function withSqlite(
+  count: number,
+  work: (databases: Knex[]) => Promise<void>,
+): Promise<void> {
+  const databases = Array.from({ length: count }, () =>
+    knex({
+      client: 'better-sqlite3',
+      connection: { filename: ':memory:' },
+      useNullAsDefault: true,
+    }),
+  );
+  await work(databases).finally(() =>
+    Promise.all(databases.map(db => db.destroy())),
+  );
+}
+
 async function main() {
-  const folder = mkdtempSync(join(tmpdir(), 'agent-workloads-bench-'));
-  const server = {
-    host: '127.0.0.1',
-    port: await freePort(),
-    user: 'postgres',
-    password: 'bench',
-  };
-  const postgres = await startPostgres({
-    ...server,
-    dataDir: join(folder, 'postgres'),
-    databases: Object.keys(SPREADS).flatMap(spread =>
-      SIZES.map(size => `${spread}_${size}`),
-    ),
-  });
-  const connect = {
-    PostgreSQL: (database: string) =>
-      knex({ client: 'pg', connection: { ...server, database } }),
-    SQLite: () =>
-      knex({
-        client: 'better-sqlite3',
-        connection: { filename: ':memory:' },
-        useNullAsDefault: true,
-      }),
-  };
-  try {
-    for (const [name, open] of Object.entries(connect))
-      for (const [spread, days] of Object.entries(SPREADS)) {
-        console.log(`${name}, attempts spread over a ${spread}`);
-        const databases = SIZES.map(size => open(`${spread}_${size}`));
-        await compare(databases, days).finally(() =>
-          Promise.all(databases.map(db => db.destroy())),
-        );
-      }
-  } finally {
-    await postgres.stop();
-    rmSync(folder, { recursive: true, force: true });
-  }
+  const engines = { PostgreSQL: withDatabases, SQLite: withSqlite };
+  for (const [name, withEmpty] of Object.entries(engines))
+    for (const [spread, days] of Object.entries(SPREADS)) {
+      console.log(`${name}, attempts spread over a ${spread}`);
+      await withEmpty(SIZES.length, databases => compare(databases, days));
+    }
 }
 
 void main();

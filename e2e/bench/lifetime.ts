@@ -1,13 +1,9 @@
 /** Takes runs from their launch through a vote to their cleanup, with PostgreSQL and OPA. Measures what they leave behind. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { startPostgres } from '@agent-workloads/dev-cluster/src/services/postgres/startPostgres';
-import { freePort } from '@agent-workloads/dev-cluster/test/ports';
-import knex, { type Knex } from 'knex';
+import type { Knex } from 'knex';
 import { migrate, RegoPolicyEvaluator, SimulatedPortal } from './backend';
 import { checkLimit } from './checkLimit';
+import { withDatabases } from './withDatabases';
 
 const COUNT = Number(process.env.BENCH_COUNT ?? 5_000);
 const FIRST = Math.ceil(COUNT / 10);
@@ -131,24 +127,8 @@ function report(first: Sample, half: Sample, last: Sample): void {
   console.log(`  no new rows: ${unchanged.join(', ')}`);
 }
 
-async function main(): Promise<void> {
-  const folder = mkdtempSync(join(tmpdir(), 'agent-workloads-bench-'));
-  const server = {
-    host: '127.0.0.1',
-    port: await freePort(),
-    user: 'postgres',
-    password: 'bench',
-  };
-  const database = 'lifetime';
-  const postgres = await startPostgres({
-    ...server,
-    dataDir: join(folder, 'postgres'),
-    databases: [database],
-  });
-  const db = knex({
-    client: 'pg',
-    connection: { ...server, database },
-  });
+async function main([db]: Knex[]): Promise<void> {
+  if (!db) throw new Error('There is no database');
   const policy = new RegoPolicyEvaluator({ timeoutMs: 30_000 });
   const portal = new SimulatedPortal(db, policy);
   try {
@@ -160,10 +140,8 @@ async function main(): Promise<void> {
     portal.warnings.forEach(warning => console.log(`warning: ${warning}`));
   } finally {
     await portal.stop();
-    await Promise.all([policy.stop(), db.destroy()]);
-    await postgres.stop();
-    rmSync(folder, { recursive: true, force: true });
+    await policy.stop();
   }
 }
 
-void main();
+void withDatabases(1, main);

@@ -1,14 +1,18 @@
-/** Measures how long it takes to judge 10,000 past gates with another policy. Compare the ratio to 100 gates. */
+/** Measures how long it takes to judge 10,000 past gates with another policy. The reference is the policy engine alone. */
 import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { RegoEngine, replayPolicy, type GateEvaluation } from './backend';
 import { checkLimit } from './checkLimit';
 
-const SIZES = [100, 10_000];
+const [WARM_UP, GATES] = [1_000, 10_000];
 const ACTIONS = 10;
 const PAGE = 200;
-const TIME_LIMIT_MS = 60_000;
+/** A replay passes a page to the engine in five calls. */
+const GATES_PER_CALL = PAGE / 5;
+/** As in `list` and `start`, whose cost for each item must not grow with their number either. */
+const MAX_RATIO = 1.3;
+const ENGINE = { timeoutMs: 60_000 };
 
 const name = 'amount-limit.rego';
 const text = readFileSync(
@@ -42,39 +46,64 @@ function aCase(number: number): GateEvaluation {
   };
 }
 
-async function* pages(count: number) {
-  for (let first = 0; first < count; first += PAGE)
-    yield Array.from({ length: Math.min(PAGE, count - first) }, (_, place) =>
-      aCase(first + place),
-    );
+function aPage(first: number, length: number): GateEvaluation[] {
+  return Array.from({ length }, (_, place) => aCase(first + place));
+}
+
+/** In milliseconds. The CPU time includes that of the engines' threads. */
+function readClocks(): { wall: number; cpu: number } {
+  const { user, system } = process.cpuUsage();
+  return { wall: performance.now(), cpu: (user + system) / 1000 };
+}
+
+/** The reference runs between the pages, so that a busy machine slows both. It has its own engine, which a replay can't wear out. */
+async function measure(rego: RegoEngine, alone: RegoEngine, count: number) {
+  const { signal } = new AbortController();
+  const policy = { name, text };
+  const reference = { wall: 0, cpu: 0, gates: 0 };
+  async function* pages() {
+    for (let first = 0; first < count; first += PAGE) {
+      yield aPage(first, PAGE);
+      const before = readClocks();
+      await alone.decideAll(policy, aPage(first, GATES_PER_CALL), signal);
+      const after = readClocks();
+      reference.wall += after.wall - before.wall;
+      reference.cpu += after.cpu - before.cpu;
+      reference.gates += GATES_PER_CALL;
+    }
+  }
+  const start = readClocks();
+  const { gates } = await replayPolicy(rego, policy, pages(), signal);
+  const end = readClocks();
+  if (gates !== count) throw new Error(`${gates} gates were judged`);
+  return {
+    seconds: (end.wall - start.wall - reference.wall) / 1000,
+    cpuPerGate: (end.cpu - start.cpu - reference.cpu) / count,
+    referencePerGate: reference.cpu / reference.gates,
+  };
 }
 
 async function main() {
-  const rego = new RegoEngine({ timeoutMs: TIME_LIMIT_MS });
-  const { signal } = new AbortController();
-  const measure = async (count: number) => {
-    const start = performance.now();
-    const { gates } = await replayPolicy(
-      rego,
-      { name, text },
-      pages(count),
-      signal,
-    );
-    if (gates !== count) throw new Error(`${gates} gates were judged`);
-    return performance.now() - start;
-  };
-  await measure(PAGE);
-  const [reference = NaN, all = NaN] = [
-    await measure(SIZES[0] ?? NaN),
-    await measure(SIZES[1] ?? NaN),
-  ];
-  await rego.stop();
-  console.log(
-    `${SIZES.join(' and ')} gates: ${reference.toFixed(0)} ms and ${all.toFixed(
-      0,
-    )} ms, ${(all / reference).toFixed(0)} × the time for 100 × the gates`,
+  const [rego, alone] = [new RegoEngine(ENGINE), new RegoEngine(ENGINE)];
+  await measure(rego, alone, WARM_UP);
+  const { seconds, cpuPerGate, referencePerGate } = await measure(
+    rego,
+    alone,
+    GATES,
   );
-  checkLimit(all, TIME_LIMIT_MS, 'ms');
+  await Promise.all([rego.stop(), alone.stop()]);
+  const ratio = cpuPerGate / referencePerGate;
+  console.log(
+    `${GATES} gates: ${seconds.toFixed(0)} s, and ${cpuPerGate.toFixed(
+      2,
+    )} ms of CPU for each`,
+  );
+  console.log(
+    `  ${ratio.toFixed(2)} × the ${referencePerGate.toFixed(
+      2,
+    )} ms of the engine alone`,
+  );
+  checkLimit(ratio, MAX_RATIO, '×');
 }
 
 void main();
