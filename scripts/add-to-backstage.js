@@ -271,6 +271,7 @@ async function main() {
     if (request) process.exitCode = 1;
     return;
   }
+  if (plan.changesCluster) console.log('Applying the manifests…');
   try {
     const secrets = plan.apply();
     if (copies.length > 0) copyAll(copies, app.path);

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
+import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium, expect, type Page } from '@playwright/test';
 import { hasEnded, isWaiting, Person } from '../Person';
@@ -9,9 +10,16 @@ import { untilSetupPasses, type Adopter } from './followGuide';
 const NAMESPACE = 'team-platform';
 const BACKEND =
   'system:serviceaccount:agent-workloads-system:agent-workloads-portal';
-/** The only member of a new app's only group. The plain guest is another user. */
+/** A member of a new app's only group. The plain guest is another user. */
 const AS_MEMBER =
   'APP_CONFIG_auth_providers_guest_userEntityRef=user:default/guest';
+/** Runs that start outside Backstage need two approvers. */
+const COLLEAGUE = `---
+apiVersion: backstage.io/v1alpha1
+kind: User
+metadata: { name: colleague }
+spec: { memberOf: [guests] }
+`;
 const PATIENCE = { timeout: 120_000 };
 
 interface Options {
@@ -58,7 +66,7 @@ async function inBrowser(
 
 /** Follows install.md: five commands for a read-only connection, and one more to launch, approve and retry. */
 export async function followFiveCommands(
-  { shell, confirm, whileRunning }: Adopter,
+  { folder, shell, confirm, whileRunning }: Adopter,
   options: Options,
 ): Promise<void> {
   const commands = readCommands(options.repository);
@@ -76,6 +84,7 @@ export async function followFiveCommands(
       })}\nEND`,
     );
 
+  appendFileSync(join(folder, 'examples/org.yaml'), COLLEAGUE);
   await kubectl(`create namespace ${NAMESPACE}`);
   await kubectl(`create -f ${join(__dirname, 'team.yaml')}`);
   await submitBackup('backup-monday', '0');
@@ -118,7 +127,7 @@ export async function followFiveCommands(
   await confirm(commands.writable);
   // The launcher's token outlives the restart, because the database does.
   await whileRunning(`${AS_MEMBER} ${commands.start}`, async urls => {
-    await untilSetupPasses(urls.backend, NAMESPACE);
+    await untilSetupPasses(urls.backend, NAMESPACE, { strict: true });
     const approver = await Person.signIn(urls.backend, '', 'guest');
     const notifications = await approver.ask('/notifications/notifications');
     expect(await notifications.text()).toContain('backup');
