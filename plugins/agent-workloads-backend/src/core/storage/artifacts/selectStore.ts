@@ -3,7 +3,6 @@ import { isHttpUrl } from '../../config/configValues';
 import type { AgentWorkloadsConfig } from '../../config/readConfig';
 import { matchesGlob } from '../../domain/matchesGlob';
 import { findLocalS3Service } from '../../domain/pipeline/findLocalS3Service';
-import { isCloudStorage } from '../../domain/run/cloudStorage';
 import { findAwsDomain, resolveAwsEndpoint } from './awsEndpoint';
 import type { Connection } from '../../domain/pipeline/connected/Connection';
 
@@ -78,16 +77,6 @@ export function selectConnectedStore(
     s3Endpoint: artifacts.endpoint,
     isConnected: true,
   });
-  // Other URLs fall back to the shared store, but there a bucket of the same name would have other files.
-  if (
-    isCloudStorage(artifacts.endpoint) &&
-    selection.kind === 'configured' &&
-    ![selection.s3.endpoint, selection.s3.podEndpoint].some(isCloudStorage)
-  )
-    return {
-      kind: 'unreadable',
-      warning: `The backend has no HMAC key for the bucket ${artifacts.bucket} in Cloud Storage, so gates with artifacts can't open in ${namespace}. Add one to ${STORES_KEY} in app-config, with the connection's artifacts.endpoint and this namespace`,
-    };
   if (selection.kind !== 'none') return selection;
   return {
     kind: 'unreadable',
