@@ -355,3 +355,21 @@ test('fills empty sections, and keeps their comments', () => {
   assert.match(changes['app-config.yaml'], /namespace: team-a[^]*# none yet/);
   assert.match(changes['app-config.local.yaml'], /directory[^]*# listen: 7008/);
 });
+
+for (const [name, config, message] of [
+  ['an included file', '$include: base.yaml\n', /from somewhere else/],
+  [
+    'an entry whose templates another shares',
+    'agentWorkloads:\n  connectedNamespaces:\n    - { namespace: team-a, templates: &all [deploy] }\n    - { namespace: team-b, templates: *all }\n',
+    /anchor or alias/,
+  ],
+  [
+    'an entry whose readOnly is a variable',
+    'agentWorkloads:\n  connectedNamespaces:\n    - namespace: team-a\n      readOnly: ${READ_ONLY}\n',
+    /neither true nor false/,
+  ],
+])
+  test(`leaves ${name} to be changed by hand`, () => {
+    write({ 'app-config.yaml': config });
+    assertRefused(`${CONNECT} --approvers a --template drop --yes`, message);
+  });

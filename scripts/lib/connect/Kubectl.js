@@ -48,6 +48,10 @@ class Kubectl {
     this.server = cluster.server;
     /** @type {string | undefined} */
     this.caData = cluster['certificate-authority-data'];
+    /** The context's settings that an address, a CA and a token can't express. */
+    this.otherSettings = ['proxy-url', 'tls-server-name'].filter(
+      key => cluster[key],
+    );
     this.skipsTlsCheck = Boolean(cluster['insecure-skip-tls-verify']);
   }
 

@@ -11,9 +11,9 @@ const { withConnection } = require('./withConnection');
  * @typedef {InstanceType<typeof import('./AppFolder').AppFolder>} AppFolder
  * @typedef {import('./parseRequest').Request} Request
  * @typedef {{ name: string, url?: string, context?: string, serviceAccountToken?: string }} Cluster
- * @typedef {{ namespace: string, cluster?: string, readOnly?: boolean }} Entry
+ * @typedef {{ namespace: string, cluster?: string, readOnly?: unknown }} Entry
  * @typedef {{ clusters?: Cluster[], connectedNamespaces?: Entry[] } & Record<string, unknown>} Section
- * @typedef {{ agentWorkloads?: Section, backend?: { database?: { connection?: unknown } } }} Config
+ * @typedef {{ $include?: unknown, agentWorkloads?: Section, backend?: { database?: { connection?: unknown } } }} Config
  */
 
 const MAIN = 'app-config.yaml';
@@ -50,12 +50,12 @@ function readSectionWith(app, key) {
 /** @type {(app: AppFolder) => void} */
 function assertEditable(app) {
   for (const file of app.configFiles) {
-    const section = readConfig(app, file).agentWorkloads;
+    const { $include, agentWorkloads: section } = readConfig(app, file);
     const { clusters, connectedNamespaces } = section ?? {};
     const lists = [clusters ?? [], connectedNamespaces ?? []];
-    if (section?.$include || !lists.every(Array.isArray))
+    if ($include || section?.$include || !lists.every(Array.isArray))
       throw new Error(
-        `${file} takes agentWorkloads or its lists from somewhere else, so connect the namespace by hand. ${BY_HAND}`,
+        `${file} takes its config, agentWorkloads or one of its lists from somewhere else, so connect the namespace by hand. ${BY_HAND}`,
       );
     if (file === LOCAL && clusters?.some(({ name }) => name === 'embedded'))
       throw new Error(
@@ -163,6 +163,10 @@ function planConfig(app, request, kubectl) {
   if (!entry && !request.owner)
     throw new Error(
       `Add --owner GROUP, the group in the catalog that owns the runs of ${namespace}.`,
+    );
+  if (typeof (entry?.readOnly ?? false) !== 'boolean')
+    throw new Error(
+      `In ${file}, readOnly of ${namespace} is neither true nor false, so change its entry by hand. ${BY_HAND}`,
     );
   const isReadOnly = !request.approvers && (!entry || Boolean(entry.readOnly));
   if (isReadOnly && (request.retry || request.templates.length > 0))

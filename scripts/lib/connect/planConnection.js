@@ -83,6 +83,12 @@ function planConnection(app, request) {
     needsToken && isInstalled && findTokenProblem(kubectl, plan.subjects);
   if (problem) throw new Error(problem);
 
+  if (needsToken && kubectl.otherSettings.length > 0)
+    notes.push(
+      `The backend won't use the context's ${kubectl.otherSettings.join(
+        ' and ',
+      )}. If it can't reach the cluster without, answer no, and pass it a kubeconfig with --kubeconfig FILE.`,
+    );
   if (request.kubeconfig && !isNew)
     notes.push(`The cluster ${cluster.name} keeps its configured credentials.`);
   if (isInstalled && keys.AGENT_WORKLOADS_INTEGRITY_KEY)

@@ -1,11 +1,25 @@
 // @ts-check
 'use strict';
-const { isMap, isScalar, isSeq, visit } = require('yaml');
+const { isAlias, isMap, isScalar, isSeq, visit } = require('yaml');
 const { editSection } = require('./editSection');
 
 /** @typedef {import('./parseRequest').Request} Request */
 
 const LIST = ['agentWorkloads', 'connectedNamespaces'];
+
+/**
+ * An edit of such an entry could also change another namespace, such as who may launch what there.
+ * @type {(entry: import('yaml').YAMLMap) => boolean}
+ */
+function sharesValues(entry) {
+  let shares = false;
+  visit(entry, {
+    Node(_, node) {
+      shares ||= isAlias(node) || Boolean(node.anchor);
+    },
+  });
+  return shares;
+}
 
 /**
  * Adds what the request names to the namespace's entry, or to a new one at the end of the list. It removes no template, and never
@@ -45,9 +59,11 @@ const withConnection = (text, request, { index, cluster }) =>
     if (!document.hasIn(path))
       append(LIST, { namespace, cluster, owner, readOnly: true });
     const entry = document.getIn(path);
-    if (!isMap(entry))
+    const isEdited = owner || approvers || templates.length > 0;
+    if (!isEdited) return;
+    if (!isMap(entry) || sharesValues(entry))
       throw new Error(
-        `The entry of ${namespace} is a YAML alias, so change it by hand.`,
+        `The entry of ${namespace} has a YAML anchor or alias, so other namespaces may share its values. Change it by hand.`,
       );
     set([...path, 'owner'], owner);
     set([...path, 'approvers'], approvers);

@@ -8046,6 +8046,10 @@ export const spec = {
               "argoUrl": {
                 "type": "string",
                 "description": "The run's page in Argo's UI, if one is configured."
+              },
+              "readOnly": {
+                "type": "boolean",
+                "description": "True if the namespace is connected read-only, so that the run can't be stopped or repeated through this API."
               }
             }
           },

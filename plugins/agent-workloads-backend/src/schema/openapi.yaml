@@ -2178,6 +2178,7 @@ components:
           description: "Present if the workload runs a team's existing Argo workflow, in a namespace listed in `agentWorkloads.connectedNamespaces`."
           properties:
             argoUrl: { type: string, description: "The run's page in Argo's UI, if one is configured." }
+            readOnly: { type: boolean, description: "True if the namespace is connected read-only, so that the run can't be stopped or repeated through this API." }
         external:
           type: object
           description: Present if the run was started outside Backstage.

@@ -2643,6 +2643,8 @@ export interface components {
             connection?: {
                 /** @description The run's page in Argo's UI, if one is configured. */
                 argoUrl?: string;
+                /** @description True if the namespace is connected read-only, so that the run can't be stopped or repeated through this API. */
+                readOnly?: boolean;
             };
             /** @description Present if the run was started outside Backstage. */
             external?: {

@@ -35,7 +35,7 @@ export const ControlMenu = (props: {
   const t = useText();
   const classes = useStyles();
   const [anchor, setAnchor] = useState<HTMLElement>();
-  const canStop = useStops().data?.canStop;
+  const canStop = useStops().data?.canStop && !workload.connection?.readOnly;
   const [isStopping, setStopping] = useState(false);
   const isGateless = useIsGateless([workload])(workload);
   const close = () => setAnchor(undefined);

@@ -50,7 +50,9 @@ export const RunControls = (props: {
     setOpenAction(action);
   };
   const copyLink =
-    useMayLaunch(workload) && !workload.external
+    useMayLaunch(workload) &&
+    !workload.external &&
+    !workload.connection?.readOnly
       ? links.launchAgain(workload, getAttemptParam(workload, attempt))
       : undefined;
   const outside = useOutsideLaunch(workload, attempt);

@@ -13,6 +13,11 @@ const ControlDialog = lazy(() =>
   })),
 );
 
+function isOffered(action: ControlAction, run: WorkloadSummary): boolean {
+  if (run.connection?.readOnly) return action === 'delete';
+  return action !== 'runAgain' || !run.external;
+}
+
 /** Actions for the workloads that the user chose in the list. */
 export const BulkControls = ({
   runs,
@@ -30,8 +35,8 @@ export const BulkControls = ({
       {runs.length > 0 && (
         <ControlBar>
           <span>{t('control.chosen', { number: String(runs.length) })}</span>
-          {CONTROL_ACTIONS.filter(
-            action => action !== 'runAgain' || runs.some(run => !run.external),
+          {CONTROL_ACTIONS.filter(action =>
+            runs.some(run => isOffered(action, run)),
           ).map(action => (
             <Button
               key={action}

@@ -320,3 +320,13 @@ describe('WorkloadsPage', () => {
     ]);
   });
 });
+
+it('offers only Delete for the runs of a read-only connection', async () => {
+  const run = aWorkload(NOW, { connection: { readOnly: true } });
+  await renderPages('', { workloads: [run] });
+  await userEvent.click(
+    await screen.findByRole('checkbox', { name: 'Select all' }),
+  );
+  expect(screen.getByRole('button', { name: 'Delete' })).toBeVisible();
+  expect(screen.queryByRole('button', { name: 'Stop' })).toBeNull();
+});

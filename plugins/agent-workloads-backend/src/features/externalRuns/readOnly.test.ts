@@ -30,7 +30,11 @@ async function startPaused() {
 it('shows a suspend step as a pause, and neither offers nor accepts a stop', async () => {
   const run = await startPaused();
   const { body } = await run.call('get', run.path);
-  expect(body).toMatchObject({ gates: [], wait: { state: 'Paused' } });
+  expect(body).toMatchObject({
+    gates: [],
+    wait: { state: 'Paused' },
+    connection: { readOnly: true },
+  });
   expect(body.controls.refusals.stop).toContain('read-only');
   expect(body.controls.refusals.delete).toBeUndefined();
 

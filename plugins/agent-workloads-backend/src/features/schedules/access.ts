@@ -8,6 +8,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Permission } from '@backstage/plugin-permission-common';
 import {
+  describeReadOnly,
   findLauncherDenial,
   getClusterOrThrow,
   type AllowedNamespaces,
@@ -112,11 +113,13 @@ export function getScheduleDenials(
       : undefined;
   };
   const remove = reason(schedulable, agentWorkloadSchedulePermission);
+  const connection = store.connections.get(resource.namespace);
   const run =
     reason(launchable, agentWorkloadCreatePermission) ??
+    describeReadOnly(connection, 'launch') ??
     (person &&
       findLauncherDenial(
-        store.connections.get(resource.namespace),
+        connection,
         getScheduledTemplateName(schedule),
         person,
       ));

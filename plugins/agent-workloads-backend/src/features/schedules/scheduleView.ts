@@ -6,6 +6,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   createTemplateLookup,
+  describeReadOnly,
   describeUnreadableTemplates,
   getClusterTemplates,
   getDisclosure,
@@ -74,6 +75,7 @@ export function toScheduleSummary(
   );
   const timingProblem = findTimingProblem(spec);
   const problem =
+    describeReadOnly(store.connections.get(resource.namespace), 'launch') ??
     timingProblem ??
     findDefaultsProblem(schedule) ??
     findPipelineProblem(live) ??

@@ -68,6 +68,14 @@ export function checkLeftovers(
         runs,
       )}. Continue or end them in Argo, and delete those that never started`,
     });
+  const schedules = store.schedules.cache.list(namespace);
+  if (schedules.length > 0)
+    lines.push({
+      what: "Schedules can't launch in a read-only namespace",
+      healthy: true,
+      warning: true,
+      reason: `Delete ${formatNames(schedules)}, or use CronWorkflows instead`,
+    });
   if (held.length > 0)
     lines.push({
       what: "Finished Workflows can't be deleted",

@@ -72,6 +72,7 @@ export function toWorkloadSummary(
             connection,
             workflowRef?.name ?? status.argoWorkflow?.name,
           ),
+          ...(connection?.readOnly && { readOnly: true }),
         }
       : undefined,
     external: workflowRef && {
