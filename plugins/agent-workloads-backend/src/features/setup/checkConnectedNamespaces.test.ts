@@ -48,6 +48,11 @@ function aSetup(connection: Partial<Connection>, denied: RegExp) {
         canBeApproved: true,
       })),
     );
+  jest
+    .spyOn(services.members, 'expandToUsers')
+    .mockResolvedValue(
+      new Map([['group:default/platform', new Set(['user:default/petra'])]]),
+    );
   const check = async () =>
     (await createSetupCheck(services)({ includes: () => true })).sections[1]
       ?.lines ?? [];
@@ -64,6 +69,13 @@ it('asks for nothing that only an environment needs', async () => {
     what: 'The namespace demo is connected',
     healthy: true,
   });
+});
+
+it("warns of an owner that isn't in the catalog", async () => {
+  const lines = await aSetup({ owner: 'group:default/typo' }, /none/).check();
+  expect(lines.filter(({ warning }) => warning)).toMatchObject([
+    { what: 'demo: Its owner group:default/typo is not in the catalog' },
+  ]);
 });
 
 it('asks a read-only connection for no approvers or write access, and warns if it has that', async () => {

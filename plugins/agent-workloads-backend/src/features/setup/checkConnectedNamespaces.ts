@@ -76,6 +76,7 @@ async function checkConnection(context: Context): Promise<SetupLine[]> {
   const results = await Promise.all([
     run('Namespace', checkNamespace(context)),
     run('Permissions', checkPermissions(context)),
+    run('Owner', checkOwner(context)),
     run('Approvers', checkApprovers(context)),
     run('Approval rules', checkApprovalRules(context)),
     run('Files', checkArtifacts(context)),
@@ -133,6 +134,19 @@ async function checkPermissions({
 }: Context): Promise<SetupLine[]> {
   const problems = await checkConnectedRbac(apiFetch, user, connection);
   return problems.map(({ what, cure }) => failure('Permissions', what, cure));
+}
+
+async function checkOwner({
+  services,
+  connection: { owner },
+}: Context): Promise<SetupLine[]> {
+  if ((await services.members.expandToUsers([owner])).get(owner)) return [];
+  return [
+    warning(
+      `Its owner ${owner} is not in the catalog`,
+      `Nobody is notified when its jobs fail. Correct the owner in ${CONFIG_KEY}, or add it to the catalog`,
+    ),
+  ];
 }
 
 export async function checkApprovers({

@@ -36,6 +36,11 @@ async function listFindings(store: InMemoryClusterStore, config?: JsonObject) {
   jest
     .spyOn(services.approverValidator, 'check')
     .mockResolvedValue([{ problems: [], canBeApproved: true }]);
+  jest
+    .spyOn(services.members, 'expandToUsers')
+    .mockImplementation(
+      async refs => new Map(refs.map(ref => [ref, new Set()])),
+    );
   const { sections } = await createSetupCheck(services)({
     includes: () => true,
   });

@@ -9,7 +9,6 @@ import {
 import type { Clusters } from '../../kube/Clusters';
 import type { TextMask } from '../masking/maskValues';
 import type { AttemptSnapshot } from './AttemptReader';
-import { describeReadOnly } from '../../domain/pipeline/connected/readOnly';
 
 /** What a launch can take over from an outside run. `mask` is undefined if the caller may not see the values. */
 export function showRunCopy(
@@ -19,8 +18,8 @@ export function showRunCopy(
 ): Pick<AttemptView, 'copy' | 'copyProblem'> {
   const store = clusters.get(cluster);
   const connection = store?.connections.get(namespace);
-  const readOnly = describeReadOnly(connection, 'launch');
-  if (readOnly) return { copyProblem: readOnly };
+  if (connection?.readOnly)
+    return { copyProblem: `The namespace ${namespace} is connected read-only` };
   if (submission?.usesTemplate === false)
     return {
       copyProblem:
