@@ -34,7 +34,7 @@ describe('the guide for managed clusters', () => {
   )
     .map(code => parse(code))
     .flatMap(
-      block => block.agentWorkloads?.provisioning.sharedServices ?? block,
+      block => block.agentWorkloads?.provisioning?.sharedServices ?? block,
     )
     .flatMap(block => block.values ?? []);
   const renderPolicies = (values: object) =>
