@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { parse } from 'yaml';
 import { Person } from '../../Person';
 import { readCodeBlocks } from '../../readCodeBlocks';
@@ -37,10 +37,13 @@ let portal: PortalProcess;
 /** She is in the group that owns the namespace. */
 let petra: Person;
 
-async function restartWith(connection: object): Promise<void> {
+async function restartWith(
+  connection: object,
+  namespace = team.name,
+): Promise<void> {
   await portal?.stop();
   portal = await PortalProcess.start(KubeApi.asAdmin(), PORT, {
-    connectedNamespaces: [{ ...connection, namespace: team.name }],
+    connectedNamespaces: [{ ...connection, namespace }],
   });
   petra = await Person.signIn(portal.url, 'petra');
 }
@@ -160,4 +163,34 @@ it('approves nothing when it becomes writable and read-only again, and names wha
     async () => !(await readSetup()).includes(`${team.name}: `),
     WAIT_MS,
   );
+});
+
+it('connects read-only by a pattern, and names write access there', async () => {
+  const roles = ['-f', join(ROOT, 'install/connected-patterns.yaml')];
+  await team.kubectl(['apply', ...roles]);
+  onTestFinished(async () => {
+    await team.kubectl(['delete', ...roles]);
+  });
+  await restartWith(READ_ONLY, 'read-only-*');
+  await team.kubectl([
+    'label',
+    'namespace',
+    team.name,
+    'agent-workloads.io/connected=true',
+  ]);
+  await team.add(anArgoObject('Workflow', 'matched', PAUSES));
+  const paused = await untilRun('matched', ({ wait }) => wait);
+  expect(paused).toMatchObject({
+    gates: [],
+    wait: { state: 'Paused' },
+    connection: { readOnly: true },
+  });
+  expect(await readSetup()).not.toContain(`${team.name}: `);
+
+  await team.connect();
+  expect(await readSetup()).toContain(
+    `${team.name}: The backend still has write access`,
+  );
+  await team.argo('resume', 'matched');
+  await untilRun('matched', ({ state }) => state === 'Completed');
 });

@@ -5,7 +5,10 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { PatternStatus } from '../../core';
 import { InMemoryClusterStore } from '../../testUtils';
-import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
+import {
+  aConnectedNamespace,
+  READ_ONLY,
+} from '../../testUtils/aConnectedNamespace';
 import { createTestBackend } from '../../testUtils/createTestBackend';
 import { createSetupCheck } from './createSetupCheck';
 
@@ -26,16 +29,19 @@ async function check(
   connected: string[],
   status: Partial<PatternStatus> = {},
   hidden?: string,
+  entry = {},
 ) {
   const store = new InMemoryClusterStore();
   store.namespaces = [];
   store.patterns.push({
-    ...aConnectedNamespace({ namespace: 'jobs-*' }),
+    ...aConnectedNamespace({ ...entry, namespace: 'jobs-*' }),
     label: { key: LABELS.connected, value: 'true' },
     excludedNamespaces: [],
   });
   for (const namespace of connected)
-    store.connect(aConnectedNamespace({ namespace, pattern: 'jobs-*' }));
+    store.connect(
+      aConnectedNamespace({ ...entry, namespace, pattern: 'jobs-*' }),
+    );
   store.patternStatus = {
     namespaces: connected.map(name => aNamespace(name)),
     unbound: [],
@@ -82,6 +88,25 @@ it('makes the same calls and lines for many namespaces as for a few', async () =
   expect(
     many.find('jobs-0 and 19 more of jobs-*: Approvers')?.reason,
   ).toContain('Nobody is in the group');
+});
+
+it('names leftover write access under a read-only pattern, with the same calls for many namespaces', async () => {
+  const checkReadOnly = (count: number) =>
+    check(names(count), {}, undefined, READ_ONLY);
+  const [few, many] = await Promise.all([
+    checkReadOnly(25),
+    checkReadOnly(500),
+  ]);
+  expect(many.calls).toBe(few.calls);
+  expect(many.find('jobs-0: The backend still has write access')).toMatchObject(
+    {
+      warning: true,
+      cure: [expect.stringContaining('kubectl -n jobs-0 delete rolebinding')],
+    },
+  );
+  expect(many.find('jobs-*: Older namespaces')?.reason).toContain(
+    'write access',
+  );
 });
 
 it('names each namespace that needs attention', async () => {

@@ -3,6 +3,7 @@ import {
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
+  type ApiServerFetch,
   type ClusterStore,
   type Connection,
   type ConnectionPattern,
@@ -22,7 +23,7 @@ import { checkListedTemplates } from './checkListedTemplates';
 import { checkPatternNamespaces } from './checkPatternNamespaces';
 import { checkRollbacks } from './checkRollbacks';
 import { checkStartLocks } from './checkStartLocks';
-import { checkPatternLeftovers } from './checkReadOnly';
+import { checkPatternLeftovers, checkWriteAccess } from './checkReadOnly';
 
 /** The newest namespaces are those that somebody is setting up. */
 const MAX_NAMESPACES = 20;
@@ -30,11 +31,12 @@ const MAX_NAMESPACES = 20;
 interface Context {
   services: CoreServices;
   store: ClusterStore;
+  apiFetch: ApiServerFetch;
   /** The backend's Kubernetes user. */
   user: string;
 }
 
-/** Checks a cluster's patterns without a request to it, however many namespaces they connect. */
+/** Checks a cluster's patterns with a bounded number of requests, however many namespaces they connect. */
 export async function checkPatterns(context: Context): Promise<SetupLine[]> {
   const { store, user } = context;
   if (store.patterns.length === 0) return [];
@@ -95,7 +97,9 @@ async function checkPattern(
     what: `${name}: Older namespaces`,
     healthy: true,
     note: true,
-    reason: `This page checks the templates and approvers of the newest ${MAX_NAMESPACES}. The launch form checks them in every namespace`,
+    reason: pattern.readOnly
+      ? `This page checks only the newest ${MAX_NAMESPACES} for leftover write access`
+      : `This page checks the templates and approvers of the newest ${MAX_NAMESPACES}. The launch form checks them in every namespace`,
   };
   return [
     summary,
@@ -129,6 +133,7 @@ async function checkNamespace(
     run('Launchers', checkLaunchers(context)),
     run('Rollbacks', checkRollbacks(context)),
     run('Locks', checkStartLocks(context)),
+    run('Write access', checkWriteAccess(context)),
     checkCronWorkflows(context.store, connection),
   ]);
   const { namespace } = connection;

@@ -259,7 +259,7 @@ async function checkConnection(
       ...checkCleanup(services, store),
       ...checkSharedValues(services, store.name),
       ...(await checkConnectedNamespaces(services, { store, apiFetch, user })),
-      ...(await checkPatterns({ services, store, user })),
+      ...(await checkPatterns({ services, store, apiFetch, user })),
       ...checkOutdated(services, store),
       ...(await checkEnvironments(services, cluster)),
       ...(await checkPipelinePolicies(
