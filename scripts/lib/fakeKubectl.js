@@ -19,7 +19,15 @@ if (command === 'config') {
   const server = `https://${context}.example`;
   print({
     'current-context': context,
-    clusters: [{ cluster: { server, 'certificate-authority-data': 'Q0E=' } }],
+    clusters: [
+      {
+        cluster: {
+          server,
+          'certificate-authority-data': 'Q0E=',
+          ...cluster.settings,
+        },
+      },
+    ],
   });
 } else if (command === 'kustomize') {
   console.log(

@@ -356,6 +356,31 @@ test('fills empty sections, and keeps their comments', () => {
   assert.match(changes['app-config.local.yaml'], /directory[^]*# listen: 7008/);
 });
 
+test('connects fifty namespaces, and repeats each without a change', () => {
+  const file = 'app-config.yaml';
+  const teams = Array.from({ length: 50 }, (_, index) => `team-${index}`);
+  const edit = (text, team) =>
+    editConfig({ [file]: text }, { connect: team, owner: team })[file] ?? text;
+  const connected = teams.reduce(edit, CONFIG);
+  assert.deepEqual(
+    parse(connected).agentWorkloads.connectedNamespaces,
+    teams.map(team => ({
+      namespace: team,
+      owner: `group:default/${team}`,
+      readOnly: true,
+    })),
+  );
+  const shared = connected.replace('readOnly: true', 'readOnly: &shared true');
+  assert.equal(teams.reduce(edit, shared), shared);
+});
+
+test("says that the backend won't use the context's proxy", () => {
+  changeCluster(cluster => {
+    cluster.settings = { 'proxy-url': 'http://proxy.example' };
+  });
+  assert.match(connect(CONNECT), /won't use the context's proxy-url/);
+});
+
 for (const [name, config, message] of [
   ['an included file', '$include: base.yaml\n', /from somewhere else/],
   [

@@ -61,10 +61,13 @@ const withConnection = (text, request, { index, cluster }) =>
     const entry = document.getIn(path);
     const isEdited = owner || approvers || templates.length > 0;
     if (!isEdited) return;
-    if (!isMap(entry) || sharesValues(entry))
+    if (!isMap(entry) || sharesValues(entry)) {
+      const hasOwner = document.getIn([...path, 'owner']) === owner;
+      if (hasOwner && !approvers && templates.length === 0) return;
       throw new Error(
         `The entry of ${namespace} has a YAML anchor or alias, so other namespaces may share its values. Change it by hand.`,
       );
+    }
     set([...path, 'owner'], owner);
     set([...path, 'approvers'], approvers);
     if (approvers && entry.get('readOnly')) {
