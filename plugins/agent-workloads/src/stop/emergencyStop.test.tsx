@@ -105,6 +105,15 @@ it('preselects the pipeline in the menu of a run, and shows a refusal', async ()
   expect(create).toHaveBeenCalledWith({ scope: SCOPE, reason: 'Loop' });
 });
 
+it('offers no emergency stop or copy in the menu of a read-only run', async () => {
+  const run = { ...RUN, connection: { readOnly: true } };
+  await render(RUN_PATH, {}, { [`/workloads${RUN_PATH}`]: run });
+  await press('More actions');
+  const menu = await screen.findByRole('menu');
+  expect(menu).toHaveTextContent('Delete');
+  expect(menu).not.toHaveTextContent(/Emergency stop|Copy to a new workload/);
+});
+
 it('tells others what is still running, without offering to stop or release', async () => {
   const stop = aStop({
     state: 'Draining',

@@ -3,7 +3,10 @@ import request from 'supertest';
 import type { TemplateEntry } from '../../core';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { aSchedule, aTemplate, requesterOf } from '../../testUtils';
-import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
+import {
+  aConnectedNamespace,
+  READ_ONLY,
+} from '../../testUtils/aConnectedNamespace';
 import { reconcileSchedule } from './reconcileSchedule';
 
 const RISK = 'group:default/risk';
@@ -70,6 +73,17 @@ it('lets only launchers launch, preview and schedule', async () => {
     await call(GRACE, 'post', path, body).expect(status);
   }
   expect(api.store.workloads.list()).toHaveLength(1);
+});
+
+it('lets not even a launcher run a schedule once its connection is read-only', async () => {
+  await call(GRACE, 'post', '/schedules', {
+    launch: LAUNCH,
+    timing: TIMING,
+  }).expect(201);
+  api.store.connections.set('demo', aConnectedNamespace(READ_ONLY));
+  const { body } = await call(GRACE, 'get', SCHEDULE).expect(200);
+  expect(body.problem).toContain('read-only');
+  expect(body.refusals.run).toContain('read-only');
 });
 
 it('says on the pipeline who can launch it', async () => {
