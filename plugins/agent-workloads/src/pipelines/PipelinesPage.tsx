@@ -75,7 +75,7 @@ export const PipelinesPage = () => {
         {(count > 0 || onlyOutdated) && (
           <FormControlLabel
             style={{ margin: '0 auto 0 0' }}
-            label={t('updates.onlyOutdated', { count })}
+            label={t('updates.onlyOutdated', { number: String(count) })}
             control={
               <Checkbox
                 color="primary"

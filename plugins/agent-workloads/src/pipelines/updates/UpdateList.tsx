@@ -27,7 +27,7 @@ export function UpdateList({
     <Section
       title={t('updates.heading', {
         state: t(`updates.states.${state}`),
-        count: updates.length,
+        number: String(updates.length),
       })}
     >
       <DividedList>

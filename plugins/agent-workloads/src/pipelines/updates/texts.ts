@@ -1,7 +1,7 @@
 export const updateMessages = {
   title: 'Update all',
   outdated: 'Outdated',
-  onlyOutdated: 'Only outdated ({{count}})',
+  onlyOutdated: 'Only outdated ({{number}})',
   none: 'Everything is up to date',
   noneText:
     'No environment or generated pipeline that you can see needs an update.',
@@ -65,7 +65,7 @@ export const updateMessages = {
     proposed: 'Pull requests to merge',
     updated: 'Updated',
   },
-  heading: '{{state}} ({{count}})',
+  heading: '{{state}} ({{number}})',
   skips: {
     unanswered: 'Answer the question about {{names}}',
     movesData:
