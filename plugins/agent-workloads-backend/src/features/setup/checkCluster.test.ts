@@ -156,6 +156,17 @@ describe('a cluster', () => {
     ]);
   });
 
+  it('that fails access reviews is not reported as ready, but can be used', async () => {
+    const { problems, namespaces } = await check(
+      aCluster([/selfsubjectaccessreviews/, { status: 429 }]),
+      { namespaces: [] },
+    );
+    expect(namespaces).toEqual([]);
+    expect(problems).toMatchObject([
+      { what: expect.stringContaining('status 429'), isOptional: true },
+    ]);
+  });
+
   it('does not list rights of which none is there', async () => {
     const { problems } = await check(aCluster([/"resource":"leases"/, denied]));
     expect(problems[0]?.what).toBe(

@@ -56,7 +56,7 @@ function aSetup(connection: Partial<Connection>, denied: RegExp) {
   const check = async () =>
     (await createSetupCheck(services)({ includes: () => true })).sections[1]
       ?.lines ?? [];
-  return { store, check };
+  return { store, check, apiFetch };
 }
 
 it('asks for nothing that only an environment needs', async () => {
@@ -87,6 +87,25 @@ it('asks a read-only connection for no approvers or write access, and warns if i
   expect(await listFindings(writes)).toEqual([]);
   expect(await listFindings(/"delete","group":"argoproj/)).toMatchObject([
     { warning: true, reason: expect.stringContaining('create, update, patch') },
+  ]);
+});
+
+it("says that it couldn't check for write access if that review fails", async () => {
+  const { check, apiFetch } = aSetup(READ_ONLY, /none/);
+  const answer = apiFetch.getMockImplementation();
+  apiFetch.mockImplementation(async (method, path, sent) =>
+    /"patch","group":"argoproj/.test(JSON.stringify(sent))
+      ? { status: 500 }
+      : answer?.(method, path, sent),
+  );
+  expect((await check()).filter(line => !line.healthy)).toEqual([
+    {
+      what: 'demo: Write access',
+      healthy: false,
+      unchecked: true,
+      reason:
+        'Not checked: the cluster answered an access review with status 500',
+    },
   ]);
 });
 

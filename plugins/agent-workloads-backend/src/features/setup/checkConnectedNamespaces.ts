@@ -85,7 +85,7 @@ async function checkConnection(context: Context): Promise<SetupLine[]> {
     run('Rollbacks', checkRollbacks(context)),
     run('Locks', checkStartLocks(context)),
     run('Retries', checkRetryRole(context)),
-    run('Permissions', checkWriteAccess(context)),
+    run('Write access', checkWriteAccess(context)),
     checkLeftovers(context.store, context.connection),
     checkCronWorkflows(context.store, context.connection),
   ]);

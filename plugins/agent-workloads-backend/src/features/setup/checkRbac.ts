@@ -35,11 +35,15 @@ async function reviewPermission(
   namespace: string,
   permission: Partial<ResourceAttributes>,
 ): Promise<boolean | undefined> {
-  const { body } = await apiFetch(
+  const { status, body } = await apiFetch(
     'POST',
     '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
     { spec: { resourceAttributes: { namespace, ...permission } } },
   );
+  if (status >= 300 && status !== 404)
+    throw new Error(
+      `the cluster answered an access review with status ${status}`,
+    );
   return body?.status?.allowed;
 }
 
@@ -54,7 +58,8 @@ export async function chooseNamespaces(
     apiFetch,
     PORTAL_RIGHTS.environment,
     '',
-  );
+    // `checkRbac` asks again, and reports a failed review.
+  ).catch(() => []);
   return missing.every(isOptional) ? [] : [contextNamespace];
 }
 
@@ -95,7 +100,21 @@ export async function checkRbac(options: {
   ];
   const problems: SetupProblem[] = [];
   for (const { where, namespace, rights, cure } of scopes) {
-    const missing = await findMissingPermissions(apiFetch, rights, namespace);
+    const missing = await findMissingPermissions(
+      apiFetch,
+      rights,
+      namespace,
+    ).catch((error: Error) => error);
+    // The permissions may well be there, so this doesn't prevent a start.
+    if (!Array.isArray(missing))
+      return [
+        ...problems,
+        {
+          what: `Failed to check the permissions of ${user} ${where}: ${missing.message}.`,
+          cure: [`${kubectl} auth can-i --list`],
+          isOptional: true,
+        },
+      ];
     const hasNone = missing.length === rights.length && rights.length > 1;
     if (missing.every(isOptional))
       problems.push(
