@@ -540,6 +540,8 @@ const MIGRATIONS = resolvePackagePath(
   'migrations',
 );
 
+const BEGAN_MIGRATION = '20270137_attempt_began_at.js';
+
 /** How the database executes a query. PostgreSQL sorts small tables, unless an index makes that unnecessary. */
 async function planOf(
   knex: Knex,
@@ -591,6 +593,80 @@ describe.each(databases.eachSupportedId())('DatabaseHistory on %p', id => {
       expect(plan).not.toMatch(/sort|temp b-tree/i);
     },
   );
+
+  describe('when attempts began', () => {
+    const at = (hour: number) => `2026-11-23T${hour}:00:00Z`;
+    const since = {
+      clusterUid: 'c1',
+      namespace: 'demo',
+      pipeline: 'visual-analysis-template',
+      since: at(13),
+      exceptWorkloadUid: 'own',
+      limit: 10,
+    };
+    const request = { id: 'r', specDigest: '', mac: '', attempt: 3 };
+    const records = [
+      aRecord({ startedAt: at(12) }),
+      aRecord({ attempt: 2, startedAt: at(15) }),
+      aRecord({
+        attempt: 3,
+        finishedAt: at(17),
+        status: {
+          runRequests: [{ ...request, at: '2026-11-23T17:00:00.123Z' }],
+        },
+      }),
+      aRecord({ workloadUid: 'gated', startedAt: at(16) }),
+      aRecord({ workloadUid: 'queued', createdAt: at(13) }),
+      aRecord({ workloadUid: 'own', startedAt: at(18) }),
+      aRecord({ workloadUid: 'far', namespace: 'other', startedAt: at(18) }),
+    ];
+    const latestFirst = ['w1 3', 'gated 1', 'w1 2', 'queued 1'];
+
+    async function open() {
+      const knex = await databases.init(id);
+      const database = mockServices.database({ knex });
+      const history = await DatabaseHistory.create(database);
+      for (const record of records) await history.upsert(record);
+      const list = async (limit = 10) =>
+        (await history.listAttemptsSince({ ...since, limit })).map(
+          ({ workloadUid, attempt }) => `${workloadUid} ${attempt}`,
+        );
+      return { knex, list };
+    }
+
+    it("lists a pipeline's attempts since a time, in the order of an index", async () => {
+      const { knex, list } = await open();
+      const queries: Knex.Sql[] = [];
+      knex.on('query', query => queries.push(query));
+      expect(await list()).toEqual(latestFirst);
+      expect(await list(1)).toEqual(['w1 3']);
+      const plan = await planOf(knex, queries[0]);
+      expect(plan).toMatch(/attempts_began_since_idx/);
+      expect(plan).not.toMatch(/sort|temp b-tree/i);
+    });
+
+    it('dates the rows from before the column for the start', async () => {
+      const { knex, list } = await open();
+      await knex.migrate.down({ directory: MIGRATIONS, name: BEGAN_MIGRATION });
+      await knex('attempts').update({ started_at: null });
+      for (const { createdAt, startedAt, ...record } of records)
+        await knex('attempts')
+          .where({ workload_uid: record.workloadUid, attempt: record.attempt })
+          .update({
+            record: JSON.stringify({ createdAt, startedAt, ...record }),
+          });
+      await knex.migrate.latest({ directory: MIGRATIONS });
+      expect(await list()).toEqual(latestFirst);
+    });
+
+    it('follows a start that a replica of 0.7.0 records', async () => {
+      const { knex, list } = await open();
+      await knex('attempts')
+        .where({ workload_uid: 'queued' })
+        .update({ started_at: at(19) });
+      expect(await list(1)).toEqual(['queued 1']);
+    });
+  });
 
   it('reads with one query what is asked at one moment', async () => {
     const knex = await databases.init(id);
@@ -690,8 +766,12 @@ describe.each(databases.eachSupportedId())('DatabaseHistory on %p', id => {
         .select('workload_uid', 'standing')
         .orderBy('workload_uid');
     const before = await words();
-    // An index has the column.
-    for (const name of ['20270130_history_indexes.js', '20261222_standing.js'])
+    // Indexes have the column.
+    for (const name of [
+      BEGAN_MIGRATION,
+      '20270130_history_indexes.js',
+      '20261222_standing.js',
+    ])
       await knex.migrate.down({ directory: MIGRATIONS, name });
     await knex.migrate.latest({ directory: MIGRATIONS });
     expect(await words()).toEqual(before);

@@ -1,6 +1,7 @@
 import { toSearchText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { listStepValues } from '../../domain/run/masking/runSecrets';
 import { getArchivedKind } from '../../domain/run/runKind';
+import { getAttemptBeginning } from '../../domain/workload/getAttemptBeginning';
 import { listSearchTexts } from '../../domain/workload/listSearchTexts';
 import { computeStanding } from '../../domain/workload/standing';
 import { toSearchValues } from '../../domain/workload/toSearchValues';
@@ -9,6 +10,8 @@ import { toStorable } from './storable';
 
 export const TABLE = 'attempts';
 export const KEY = ['cluster_uid', 'workload_uid', 'attempt'];
+/** When an attempt began, as the indexes have it. Also right for rows that an earlier version writes. */
+export const BEGAN = 'coalesce(started_at, began_at, created_at)';
 
 export interface AttemptRow {
   cluster_uid: string;
@@ -36,6 +39,8 @@ export interface AttemptRow {
   created_at: string;
   /** Null in old rows. */
   started_at: string | null;
+  /** Null in most old rows, so queries use `BEGAN`. */
+  began_at: string | null;
   finished_at: string | null;
   search: string;
   search_title: string | null;
@@ -77,6 +82,7 @@ export function toAttemptRow(
     summed: record.isGateless ?? false,
     created_at: record.createdAt,
     started_at: record.startedAt ?? null,
+    began_at: getAttemptBeginning(record),
     finished_at: record.finishedAt ?? null,
     search: toStorable(
       toSearchText(listSearchTexts(record.name, record.spec).join('\n')),

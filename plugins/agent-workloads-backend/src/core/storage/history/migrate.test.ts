@@ -35,8 +35,9 @@ it('adds the column for targets, and removes it in a rollback', async () => {
     '@agent-workloads/backstage-plugin-agent-workloads-backend',
     'migrations',
   );
-  // A later migration has an index on the column.
+  // Later migrations have indexes on the column.
   for (const name of [
+    '20270137_attempt_began_at.js',
     '20270135_entity_indexes.js',
     '20261228_attempt_targets.js',
   ])
