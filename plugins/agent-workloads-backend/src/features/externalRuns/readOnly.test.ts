@@ -1,3 +1,4 @@
+import request from 'supertest';
 import {
   aConnectedNamespace,
   READ_ONLY,
@@ -117,6 +118,27 @@ it('leaves a run at its start gate, although its rule is gone', async () => {
   expect(job.status().message).toContain('read-only');
   expect(await job.decide('approve')).toBe(409);
   expect(job.workflow()).toBe(before);
+});
+
+it('refuses to delete a launched run that waits at a gate', async () => {
+  const job = await startJob({ tasks: ['approve', 'deploy'] });
+  await job.run({ approve: 'Running' });
+  job.connect(READ_ONLY);
+  await job.settle();
+  expect(job.status().phase).toBe('Suspended');
+
+  const { body } = await job.get();
+  expect(body.controls.refusals.delete).toContain('read-only');
+  await request(job.server)
+    .delete('/api/agent-workloads/workloads/embedded/demo/job')
+    .query({ uid: body.uid })
+    .expect(409, /read-only/);
+  expect(job.store.workloads.list()).toMatchObject([
+    { metadata: { name: 'job' } },
+  ]);
+  expect(
+    job.store.workloads.list()[0]?.metadata.deletionTimestamp,
+  ).toBeUndefined();
 });
 
 it('names a launched run that it can no longer stop or release', async () => {
