@@ -107,6 +107,13 @@ export interface PolicyInput {
   modelReadsInternet: boolean;
   /** The entity ref of the user who asked for the attempt. Absent if unknown, as for a workload from kubectl. */
   requester?: string;
+  /**
+   * The entity refs of the users who chose what the attempt runs, for example by launching the values that it repeats, or
+   * by saving its schedule. Like the requester, they can't approve it. Absent if there are none.
+   */
+  authors?: readonly string[];
+  /** True if the attempt repeats values that somebody unknown chose, as for a workload from kubectl. */
+  hasUnknownAuthor?: boolean;
   /** The name of the workload's cluster, as listed in `agentWorkloads.clusters` in app-config. */
   cluster: string;
   /**

@@ -202,6 +202,7 @@ class Answers {
       return { items: [], problems: [], canStop: false };
     if (path === '/setup') return this.#changes.setup ?? { sections: [] };
     if (path.endsWith('/containers')) return NONE;
+    if (path.endsWith('/run-again')) return { approverProblems: [] };
     if (path.endsWith('/policy')) return this.#policy;
     if (path.endsWith('/rules')) return this.#rules;
     const { offer, suggestions = { kinds: [] } } = this.#changes;

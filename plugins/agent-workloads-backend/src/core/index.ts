@@ -280,6 +280,10 @@ export {
 } from './domain/pipeline/network/networkPolicies';
 export { findLocalS3Service } from './domain/pipeline/findLocalS3Service';
 export type { WorkloadIdentity } from './api/gates/withReplacement';
+export { previewNewerRuns } from './api/gates/listNewerRuns';
+export { showParameterChanges } from './api/workloads/showParameters';
+export { computeNextValues } from './api/workloads/nextValues';
+export type { Lineage } from './domain/workload/lineage';
 export { readAuthors, listAttemptAuthors } from './domain/gate/authors';
 export {
   findPipelineManager,
@@ -473,7 +477,10 @@ export {
   resolveGateSeconds,
   type GateTimeSettings,
 } from './domain/workload/launch/launchDefaults';
-export { listRepeatedSpecs } from './domain/workload/launch/listRepeatedSpecs';
+export {
+  completeSentSpec,
+  listRepeatedSpecs,
+} from './domain/workload/launch/listRepeatedSpecs';
 export {
   SPEC_DEFAULTS,
   applySpecDefaults,
@@ -677,7 +684,11 @@ export { findEndingNodes } from './domain/argo/nodes/findEndingNodes';
 export { hasFailed } from './domain/argo/nodes/hasFailed';
 export { limitToConnection } from './api/artifacts/limitToConnection';
 export { TRIGGER_LABELS } from './domain/run/triggerLabels';
-export { WatermarkStore, type Watermark } from './storage/WatermarkStore';
+export {
+  GATELESS_RETENTION_MS,
+  WatermarkStore,
+  type Watermark,
+} from './storage/WatermarkStore';
 export { listSkippedRuns } from './api/inventory/listSkippedRuns';
 export { getSharedValues } from './config/provisioningConfig';
 export {

@@ -323,6 +323,8 @@ export type LaunchPreview = Schemas['LaunchPreview'];
 export type RunControls = Schemas['RunControls'];
 /** A request to run a workload again, with the same or changed inputs. @public */
 export type RunAgainRequest = Schemas['RunAgainRequest'];
+/** What to check before a workload runs again. @public */
+export type RunAgainPreview = Schemas['RunAgainPreview'];
 /** A request to retry a run from its failed steps. @public */
 export type RetryRequest = Schemas['RetryRequest'];
 /** What a retry would run, or why it would be refused. @public */

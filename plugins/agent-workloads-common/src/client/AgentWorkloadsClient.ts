@@ -61,6 +61,7 @@ import type {
   RequestResult,
   RetryPreview,
   RetryRequest,
+  RunAgainPreview,
   RunAgainRequest,
   RunEvent,
   ScheduleChange,
@@ -798,6 +799,15 @@ export class AgentWorkloadsClient {
       { path: { ...workload, nodeId } },
       options,
     );
+  }
+
+  /** Says what to check before a workload runs again with the same values. */
+  previewRunAgain(
+    path: WorkloadRef,
+    options?: RequestOptions,
+  ): Promise<RunAgainPreview> {
+    const route = '/workloads/{cluster}/{namespace}/{name}/run-again';
+    return this.#json('get', route, { path }, options);
   }
 
   /** Requests another attempt of a workload. */

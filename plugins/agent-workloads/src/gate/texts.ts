@@ -171,9 +171,26 @@ export const gateMessages = {
       Answered: '{{run}} was answered',
       Bypassed: '{{run}} bypassed the gate',
     },
+    runState: {
+      Pending: '{{run}} has started',
+      Running: '{{run}} is running',
+      Suspended: '{{run}} has started, and waits at a gate',
+      Completed: '{{run}} has completed',
+      Failed: '{{run}} ran and failed',
+      Rejected: '{{run}} ran until it was rejected',
+    },
     at: 'at {{gate}}',
+    mayUndo: 'This may undo the changes of another run',
+    gap: {
+      History:
+        'Newer runs may be missing, because the archive was restored or pruned since these values first started.',
+      OutsideRuns:
+        'Newer runs that started outside Backstage may be missing. Check them in Argo.',
+    },
+    startedRisk:
+      'Another run has started since these values were first launched. This one may undo its changes.',
     incomplete:
-      'Not all newer runs could be checked. One that isn’t named here may have passed this gate.',
+      'Not all newer runs could be checked. There may be more than are named here.',
     unreadable: 'A run that you can’t view',
     same: 'same values',
     difference: '{{value}} (here: {{own}})',
@@ -188,7 +205,7 @@ export const gateMessages = {
     confirm: 'Continue this older run anyway',
     confirmAny: 'Continue this run anyway',
     justPassed:
-      'Another run has just passed this gate. Check its values, and confirm if this run should still continue.',
+      'Another run has just started or passed this gate. Check its values, and confirm if this run should still continue.',
   },
   next: {
     approve: 'After Approve',

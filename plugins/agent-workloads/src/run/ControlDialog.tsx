@@ -13,6 +13,7 @@ import { useControl } from './useControl';
 import { getEffectText, getShownSpecChanges, isSpecChanged } from './controls';
 import { type ControlAction } from './controlActions';
 import { CompletedActions } from './CompletedActions';
+import { RunAgainChecks, useIsCheckingRunAgain } from './RunAgainChecks';
 import { type ChangedInputs, RunInputs } from './RunInputs';
 import { useIsGateless } from '../shared/hooks/useIsGateless';
 import { useText } from '../shared/hooks/useText';
@@ -48,6 +49,7 @@ export const ControlDialog = (props: {
   const classes = useStyles();
   const control = useControl();
   const isGateless = useIsGateless(runs);
+  const isChecking = useIsCheckingRunAgain();
   const [outcomes, setOutcomes] = useState<readonly Outcome[]>([]);
   const [inputs, setInputs] = useState<ChangedInputs>({});
   const attempts = useSubmitAttempts<HTMLDivElement>();
@@ -55,11 +57,10 @@ export const ControlDialog = (props: {
   const isOpen = outcomes.every(each => displayed && each.severity === 'error');
 
   const getId = findNeededIds(runs);
+  const getName = (run: WorkloadSummary) =>
+    [toHeadline(run.objective), getId(run)].filter(Boolean).join(' · ');
   const applyToRun = async (run: WorkloadSummary): Promise<Outcome> => {
-    const subject = {
-      key: run.uid,
-      name: [toHeadline(run.objective), getId(run)].filter(Boolean).join(' · '),
-    };
+    const subject = { key: run.uid, name: getName(run) };
     try {
       const workload = displayed ?? (await control.getWorkload(run));
       if (!displayed && action === 'runAgain' && isSpecChanged(workload))
@@ -95,6 +96,7 @@ export const ControlDialog = (props: {
   };
   const name = t(`control.${action}`);
   const [only] = runs;
+  const keepsValues = Object.keys(inputs.changes ?? {}).length === 0;
   const effects = new Set(
     runs.map(run => getEffectText(run, action, isGateless(run))),
   );
@@ -111,11 +113,15 @@ export const ControlDialog = (props: {
               number: String(runs.length),
             })
       }
-      action={isOpen ? name : undefined}
+      action={isOpen && !inputs.isRefused ? name : undefined}
+      disabled={isChecking}
       onConfirm={handleConfirm}
       onClose={onClose}
     >
       {isOpen && [...effects].map(key => <div key={key}>{t(key)}</div>)}
+      {isOpen && action === 'runAgain' && keepsValues && (
+        <RunAgainChecks runs={runs} getName={getName} />
+      )}
       {isOpen && displayed && action === 'runAgain' && (
         <div ref={attempts.form} style={{ display: 'contents' }}>
           {displayed.gates.length > 0 && (

@@ -107,3 +107,43 @@ it.each([
   await screen.findByRole('menu');
   expect(screen.queryByText('Retry')).toBeNull();
 });
+
+const NEWER: Partial<RetryPreview> = {
+  newerRuns: [
+    {
+      state: 'Started',
+      runState: 'Completed',
+      createdAt: '2026-11-23T12:00:00Z',
+      name: 'deploy-x',
+      workflowName: 'deploy-x7k2p',
+      differences: [{ name: 'version', value: '2.0', ownValue: '1.0' }],
+    },
+  ],
+  newerRunsIncomplete: true,
+  newerRunsGap: 'OutsideRuns',
+};
+const NEWER_TEXT =
+  /deploy-x7k2p has completed.*version: 2.0 \(here: 1.0\).*outside Backstage may be missing/;
+
+it('names newer runs, and says which it may not know', async () => {
+  const dialog = await openDialog(NEWER);
+  await waitFor(() => expect(dialog).toHaveTextContent(NEWER_TEXT));
+});
+
+it('names them before Run again too, and says if nobody could approve', async () => {
+  jest.spyOn(RecordedPortal.prototype, 'previewRunAgain').mockResolvedValue({
+    ...NEWER,
+    approverProblems: [
+      'The only possible approver chose what the workload runs',
+    ],
+  });
+  const retry = within(await openDialog({ refusal: 'The template is gone' }));
+  await userEvent.click(
+    await retry.findByRole('button', { name: 'Run again' }),
+  );
+  const dialog = await screen.findByRole('dialog', { name: /^Run again/ });
+  await waitFor(() => expect(dialog).toHaveTextContent(NEWER_TEXT));
+  expect(dialog).toHaveTextContent(
+    /may never get its approvals.*only possible/,
+  );
+});

@@ -2,6 +2,7 @@ import type {
   RetryPreview,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { NewerRunsNotices } from '../gate/context/NewerRunsNotices';
 import { formatWhoApproves } from '../gate/decision/formatWhoApproves';
 import { Definitions } from '../shared/components/Definitions';
 import { Notice } from '../shared/components/Notice';
@@ -41,6 +42,7 @@ export const RetryEffect = (props: {
         ]}
       />
       {preview.isIncomplete && <div>{t('gate.next.incomplete')}</div>}
+      <NewerRunsNotices workload={workload} found={preview} isInDialog />
       {preview.warnings?.map(text => (
         <Notice key={text} severity="warning">
           <RefText text={`${text}.`} />

@@ -43,10 +43,9 @@ export function buildAttemptRecord(
     (observed.connection?.showAllRuns === true ||
       previous?.isGateless === true) &&
     !status.gates?.length;
-  const authors = listAttemptAuthors(
-    { metadata, status },
-    observed.originalRequester,
-  );
+  // The sealed lineage is gone with the Workflow.
+  const lineage = observed.lineage ?? previous?.lineage;
+  const authors = listAttemptAuthors({ metadata, status }, lineage ?? previous);
   return {
     cluster: observed.cluster,
     clusterUid: observed.seals.scope.clusterUid,
@@ -60,6 +59,7 @@ export function buildAttemptRecord(
         ? observed.requester.by
         : previous?.requester,
     ...(authors.length > 0 && { authors }),
+    lineage,
     target: observed.target?.entityRef ?? previous?.target,
     repository: observed.target?.repository ?? previous?.repository,
     kubernetesId: (observed.run ?? previous)?.kubernetesId,

@@ -7,19 +7,24 @@ const MIN_RETENTION_MS = 86_400_000;
 
 /**
  * Whether pruning or a restore may have removed attempts since this time. Only if not, an attempt without a record is
- * one that never started.
+ * one that never started. `isQuick` saves a call to the cluster, and so can miss a restore of the last seconds.
  */
 export async function mayHaveLostAttempts(
-  { history, execution, retentionMs }: ReconcilerPorts,
-  { now, seals, cluster }: ObservedWorkload,
+  {
+    history,
+    execution,
+    retentionMs,
+  }: Pick<ReconcilerPorts, 'history' | 'execution' | 'retentionMs'>,
+  { now, seals, cluster }: Pick<ObservedWorkload, 'now' | 'seals' | 'cluster'>,
   since: string,
+  { isQuick = false } = {},
 ): Promise<boolean> {
   const age = now.getTime() - Date.parse(since);
   if (retentionMs && age > retentionMs) return true;
   // The retention may have been shorter than it is today.
   if (age > MIN_RETENTION_MS && !(await history.reachesBackTo(since)))
     return true;
-  await execution.restores.detectRestore(cluster);
+  if (!isQuick) await execution.restores.detectRestore(cluster);
   return isBeforeRestore(
     since,
     await execution.restores.restoredAt(seals.scope.clusterUid),

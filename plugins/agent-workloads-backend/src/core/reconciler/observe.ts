@@ -20,6 +20,8 @@ import {
 } from '../domain/workload/spec';
 import { getErrorMessage } from '../domain/text';
 import { repeatValues } from '../domain/workload/launch/repeatValues';
+import { deriveLineage } from '../domain/workload/lineage';
+import { readAttemptHistory } from '../storage/history/readAttemptHistory';
 import { findEarlierValues } from './findEarlierValues';
 import { computeStage } from '../domain/workload/stage';
 import {
@@ -139,17 +141,14 @@ export async function observe(
   // Nothing is sealed into an external run. Each of its gates takes its terms from the config when it opens.
   const isOwnRun = run !== undefined && kind.isLaunched;
   const requester = seals.getRequester(started, attempt, sealedRequests, start);
-  const originalRequester = seals.getOriginalRequester(
-    started,
-    { attempt, original },
-    sealedRequests,
-  );
+  const lineage = seals.getLineage(started, { attempt, original }, start);
   const rules = computeEffectiveTerms({
     ...toTermsOptions({
       spec,
       template,
       settings,
       requester,
+      lineage,
       kind,
       connection,
     }),
@@ -186,7 +185,7 @@ export async function observe(
     // Without a valid seal, the spec that the run started with is unknown.
     specChanged: isOwnRun && !(start && areSpecsEquivalent(start.spec, edited)),
     requester,
-    originalRequester,
+    lineage,
     requests,
     attempt,
     feedback: request?.feedback,
@@ -233,7 +232,7 @@ export async function observe(
                 connection,
                 run,
                 lookup,
-                originalRequester,
+                lineage,
               },
               node,
               open,
@@ -264,11 +263,18 @@ function toTermsOptions({
   template,
   settings,
   requester,
+  lineage,
   kind,
   connection,
 }: Pick<
   ObservedWorkload,
-  'spec' | 'template' | 'settings' | 'requester' | 'kind' | 'connection'
+  | 'spec'
+  | 'template'
+  | 'settings'
+  | 'requester'
+  | 'lineage'
+  | 'kind'
+  | 'connection'
 >): TermsOptions {
   return {
     spec,
@@ -276,6 +282,7 @@ function toTermsOptions({
     settings,
     connection: kind.usesConnection ? connection : undefined,
     requester: requester.kind === 'known' ? requester.by : undefined,
+    hasUnknownAuthor: lineage?.hasUnknownAuthor,
   };
 }
 
@@ -284,9 +291,14 @@ async function checkStart(
   ports: ReconcilerPorts,
   observed: ObservedWorkload,
 ): Promise<Partial<ObservedWorkload>> {
-  const { stop, attempt, template, environment, now } = observed;
-  const last = await findEarlierValues(ports, observed);
-  const { spec, ...repeated } = repeatValues(last, observed);
+  const { stop, attempt, template, environment, now, seals } = observed;
+  const history = readAttemptHistory(
+    { store: ports.store, stored: observed.workload, seals },
+    attempt > 1 ? await ports.history.listAttempts(seals.scope) : [],
+  );
+  const last = await findEarlierValues(ports, observed, history);
+  const repeated = repeatValues(last, observed);
+  const { spec } = repeated;
   const workload = { ...observed.workload, spec };
   const readProblem = describeUnreadableTemplates(
     ports.store,
@@ -309,10 +321,17 @@ async function checkStart(
   if (readProblem) return { problems, recheckStartAt };
   if (problems.length > 0 || workload.metadata.deletionTimestamp)
     return { problems };
+  const lineage =
+    attempt > 1 ? deriveLineage({ ...repeated, attempt }, history) : undefined;
+  const start = {
+    lineage,
+    repeatedValues: repeated.values,
+    ...computeEffectiveTerms(toTermsOptions({ ...observed, lineage })),
+  };
   const { kind, requester } = observed;
   if (kind.usesConnection && requester.kind === 'known')
     return ports.lookUpCreator(requester.by).then(
-      creator => ({ creator, repeatedValues: repeated.values }),
+      creator => ({ ...start, creator }),
       error => ({
         problems: [
           {
@@ -325,13 +344,13 @@ async function checkStart(
       }),
     );
   const resolved = await resolveTarget(ports.targets, {
-    ...toTermsOptions({ ...observed, spec }),
+    ...toTermsOptions({ ...observed, spec, lineage }),
     template,
     environment,
   });
   return resolved?.problems.length
     ? { ...resolved, recheckStartAt }
-    : { ...resolved, repeatedValues: repeated.values };
+    : { ...start, ...resolved };
 }
 
 /** Reads the state that is not cached: the archive, step files and pod events. */

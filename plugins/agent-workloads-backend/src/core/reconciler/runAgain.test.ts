@@ -1,6 +1,8 @@
+import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError } from '@backstage/errors';
-import { TEST_PLACE, TEST_SEALS, aTemplate } from '../../testUtils';
+import { TEST_PLACE, TEST_SEALS, aTemplate, aWorkload } from '../../testUtils';
 import {
+  KEY,
   RUN,
   aCluster,
   launched,
@@ -8,6 +10,8 @@ import {
   waitingCluster,
   workloadOf,
 } from '../../testUtils/reconcilerHarness';
+import { buildInputWithoutEvidence } from '../domain/workload/gates/buildPolicyInput';
+import { observe } from './observe';
 
 type Cluster = ReturnType<typeof aCluster>;
 
@@ -54,6 +58,48 @@ describe('a workload that a person runs again', () => {
     });
     expect(JSON.stringify(run?.spec)).toContain('Look at one shop');
     expect(cluster.condition('GateTampered')).toBeUndefined();
+  });
+
+  it.each([
+    [undefined, ['user:default/ada']],
+    [{ parameters: { max_pages: '60' } }, ['user:default/ada']],
+    [{ parameters: { max_pages: '5' } }, undefined],
+    [{ objective: 'Look at one shop' }, undefined],
+  ])(
+    'with the changes %j, tells the policy of the authors %j',
+    async (changes, authors) => {
+      const cluster = await endedCluster();
+      await runAgain(cluster, 2, changes);
+      await cluster.settle();
+      const observed = await observe(
+        cluster.ports,
+        KEY,
+        new AbortController().signal,
+      );
+      const gate = { terms: observed?.terms } as WorkloadGate;
+      expect(
+        observed && buildInputWithoutEvidence(observed, gate),
+      ).toMatchObject({ requester: 'user:default/grace' });
+      expect(
+        observed && buildInputWithoutEvidence(observed, gate).authors,
+      ).toEqual(authors);
+    },
+  );
+
+  it('needs two approvers for values that somebody unknown chose', async () => {
+    const settings = { unknownRequester: 'twoApprovers' } as const;
+    const cluster = aCluster({ settings });
+    cluster.store.put(aWorkload());
+    await cluster.settle();
+    cluster.argo('failed');
+    await cluster.settle();
+    await runAgain(cluster);
+    await cluster.settle();
+    const run = cluster.store.workflows.get(SECOND);
+    expect(run && TEST_SEALS.readStart(run, 2)?.terms).toMatchObject({
+      requester: 'user:default/grace',
+      requiredApprovals: 2,
+    });
   });
 
   it('ends an attempt first that still waits at a gate', async () => {

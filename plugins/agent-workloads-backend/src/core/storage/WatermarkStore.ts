@@ -25,6 +25,9 @@ const TABLE = 'run_watermarks';
 /** SQLite inserts at most 500 rows at once. */
 const INSERT_SIZE = 400;
 
+/** How long the archive keeps an outside run without a gate. With hourly pruning, that is at most 30 days. */
+export const GATELESS_RETENTION_MS = (30 * 24 - 1) * 60 * 60_000;
+
 /** Keeps an ended run from being recorded again after its record was removed and pruned. */
 export class WatermarkStore {
   readonly #db: Knex;
@@ -86,6 +89,15 @@ export class WatermarkStore {
     await this.#select(clusterUid, [namespace]).update({
       skipped_at: at.toISOString(),
     });
+  }
+
+  /** Since when no run of the namespace was left out. Undefined if `showAllRuns` has never applied there. */
+  async findCompleteSince({
+    clusterUid,
+    namespace,
+  }: Place): Promise<string | undefined> {
+    const [row] = await this.#select(clusterUid, [namespace]);
+    return row && (row.skipped_at ?? row.connected_at);
   }
 
   /** The namespaces that have skipped a run since this time. */

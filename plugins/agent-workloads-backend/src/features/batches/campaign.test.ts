@@ -513,7 +513,7 @@ describe('the author of a batch', () => {
     const { id } = await createAsLinus();
     expect((await run(id, [target], 'grace'))[1]).toMatchObject({
       state: 'Refused',
-      message: expect.stringContaining('user:default/linus wrote this batch'),
+      message: expect.stringContaining('user:default/linus wrote this change'),
     });
   });
 });

@@ -1,5 +1,6 @@
 import { ForwardedError, stringifyError } from '@backstage/errors';
 import {
+  GATELESS_RETENTION_MS,
   Controller,
   getNamespaceState,
   parseQueueKey,
@@ -11,7 +12,7 @@ import {
   type ObjectRef,
 } from '../../core';
 import { GatePriority } from './GatePriority';
-import { GATELESS_RETENTION_MS, RUN_LIMITS } from './limits';
+import { RUN_LIMITS } from './limits';
 import { Refusals } from './Refusals';
 import type { RunSource } from './RunRecorder';
 import { RunRecorders } from './RunRecorders';

@@ -19,6 +19,3 @@ export const RUN_LIMITS: RunLimits = {
   recordsOfPatterns: 10_000,
   waiting: 1000,
 };
-
-/** How long the archive keeps an outside run without a gate. With hourly pruning, that is at most 30 days. */
-export const GATELESS_RETENTION_MS = (30 * 24 - 1) * 60 * 60_000;

@@ -81,7 +81,7 @@ it('names the newer production run at the gates of later attempts, however many 
   await retry(old, 1);
   const read = async () =>
     (await old.get('/attempts/2/gates/start_2').expect(200)).body.context;
-  const { newerRuns, newerRunsIncomplete } = await read();
+  const { newerRuns, newerRunsGap } = await read();
   expect(newerRuns).toContainEqual(
     expect.objectContaining({
       name: 'newer',
@@ -92,14 +92,14 @@ it('names the newer production run at the gates of later attempts, however many 
       ]),
     }),
   );
-  expect(newerRunsIncomplete).toBeUndefined();
+  expect(newerRunsGap).toBe('OutsideRuns');
 
   const get = api.history.get.bind(api.history);
   jest.spyOn(api.history, 'get').mockImplementation(async key => {
     const record = await get(key);
     return record?.name === 'newer' ? undefined : record;
   });
-  expect((await read()).newerRunsIncomplete).toBe(true);
+  expect((await read()).newerRunsGap).toBe('Limit');
   jest.mocked(api.history.get).mockRestore();
 
   await old.decide('reject');

@@ -24,6 +24,8 @@ it('runs only the failed step and its successors, as the next attempt of the sam
     attempt: 1,
     failedSteps: ['deploy'],
     laterSteps: ['verify'],
+    newerRunsIncomplete: true,
+    newerRunsGap: 'OutsideRuns',
     exitHandlers: [],
   });
   for (const changed of [true, false])

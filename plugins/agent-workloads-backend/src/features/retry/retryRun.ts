@@ -9,6 +9,7 @@ import {
   authorizeRunAgain,
   evaluateRetry,
   listQuorumApprovers,
+  previewNewerRuns,
   readSuspension,
   retryOnConflict,
   toStopTarget,
@@ -16,6 +17,7 @@ import {
   type ReadContext,
   type WorkloadRef,
 } from '../../core';
+import { describeNewDefaults } from './describeNewDefaults';
 import { keepFailedLogs } from './keepFailedLogs';
 import { planRetry, type RetryPlan } from './planRetry';
 
@@ -41,7 +43,7 @@ export async function previewRetry(
         laterSteps: [],
         exitHandlers: [],
       };
-    const { steps, gateTerms, authors } = answer;
+    const { steps, gateTerms, authors, lineage, record } = answer;
     const terms = gateTerms && {
       ...gateTerms,
       approvers: listQuorumApprovers(gateTerms),
@@ -50,6 +52,7 @@ export async function previewRetry(
       ? await context.approverValidator.check([{ ...terms, authors }])
       : [];
     const warnings = [
+      ...(await describeNewDefaults(context, live, answer.records)),
       ...answer.warnings,
       ...answer.laterGateProblems
         .filter(problem => !problems.includes(problem))
@@ -60,6 +63,7 @@ export async function previewRetry(
       ...steps,
       ...(warnings.length > 0 && { warnings }),
       ...(terms && { approval: { terms, problems } }),
+      ...(await previewNewerRuns(context, live, { ...record, lineage })),
     };
   });
 }

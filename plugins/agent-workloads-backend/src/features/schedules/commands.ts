@@ -23,6 +23,7 @@ import {
   hasErrorName,
   isOutsideEnvironment,
   keepHiddenValues,
+  completeSentSpec,
   listRepeatedSpecs,
   prepareLaunch,
   retryOnConflict,
@@ -155,7 +156,10 @@ function hasCreated(
   const stored = { ...existing, spec: existing.spec.workloadTemplate.spec };
   // Up to 0.4.0, a schedule was stored with its pipeline's defaults.
   const specs = followsPipeline(existing)
-    ? [request.prepared.requestedSpec]
+    ? [
+        request.prepared.requestedSpec,
+        completeSentSpec(request.prepared.sentSpec, stored.spec),
+      ]
     : listRepeatedSpecs(request.prepared, stored);
   const isSame = specs.some(spec => {
     const same = {

@@ -530,7 +530,7 @@ describe('POST /schedules/…/runs', () => {
     await create(REQUEST, as('linus')).expect(201);
     const { body } = await runNow().expect(201);
     expect(body.warnings).toEqual([
-      'The only possible approvers are user:default/grace and user:default/linus, who requested the run or wrote what it runs',
+      'The only possible approvers are user:default/grace and user:default/linus, who requested the run or chose what it runs',
     ]);
     const getAuthors = (name: string) =>
       api.store.workloads.get({ ...KEY, name })?.metadata.annotations?.[

@@ -255,6 +255,7 @@ export const ACCESS_RULES: Record<string, AccessRule> = {
     const { controls } = await call('getWorkload', { path });
     return { path, body: { attempt: 1, specDigest: controls.specDigest } };
   }),
+  previewRunAgain: users(['read', 'rerun'], { path: { name: 'ended' } }),
   previewRetry: users(['read', 'rerun'], { path: { name: 'ended' } }),
   // An environment has no retries, so this asks for an attempt that has already been requested.
   retryRun: users(['read', 'rerun'], async ({ call }) => {

@@ -16,18 +16,30 @@ export const NewerRunText = (props: {
   values: 'full' | 'short' | 'none';
 }) => {
   const { cluster, namespace } = props.workload;
-  const { name, uid, attempt, nodeId, workflowName, state, gateTitle } =
-    props.run;
+  const {
+    name,
+    uid,
+    attempt,
+    nodeId,
+    workflowName,
+    state,
+    runState,
+    gateTitle,
+  } = props.run;
   const differences =
     props.values === 'none' ? undefined : props.run.differences;
   const t = useText();
   const links = useLinks();
   const run = name ? (
     <Link
-      to={links.workload({ cluster, namespace, name, uid }, 'gate', {
-        attempt,
-        gate: nodeId,
-      })}
+      to={links.workload(
+        { cluster, namespace, name, uid },
+        nodeId ? 'gate' : undefined,
+        {
+          attempt,
+          gate: nodeId,
+        },
+      )}
       color="inherit"
       underline="always"
     >
@@ -48,7 +60,9 @@ export const NewerRunText = (props: {
   return (
     <Facts
       items={[
-        t(`gate.newer.state.${state}`, { run }),
+        state === 'Started'
+          ? t(`gate.newer.runState.${runState ?? 'Pending'}`, { run })
+          : t(`gate.newer.state.${state}`, { run }),
         gateTitle && t('gate.newer.at', { gate: <bdi>{gateTitle}</bdi> }),
         differences?.length === 0 && t('gate.newer.same'),
         ...(differences ?? []).map(({ name: parameter, value, ownValue }) => (

@@ -11,10 +11,11 @@ import { NewerRunText } from './NewerRunText';
 export const NewerRunsLine = (props: {
   workload: WorkloadRef;
   runs: readonly NewerRun[];
+  isAlwaysOpen?: boolean;
 }) => {
-  const { workload, runs } = props;
+  const { workload, runs, isAlwaysOpen = false } = props;
   const t = useText();
-  const [isOpen, setOpen] = useState(false);
+  const [isOpen, setOpen] = useState(isAlwaysOpen);
   const passed = runs.filter(hasPassed);
   const named = passed.length > 0 ? passed : runs.slice(0, 1);
   const count = runs.length - named.length;
@@ -47,16 +48,18 @@ export const NewerRunsLine = (props: {
           />
         )}
       </Line>
-      <Link
-        component="button"
-        color="inherit"
-        underline="always"
-        style={{ font: 'inherit', flexShrink: 0, minHeight: 24 }}
-        aria-expanded={isOpen}
-        onClick={() => setOpen(!isOpen)}
-      >
-        {isOpen ? t('gate.newer.less') : more}
-      </Link>
+      {!isAlwaysOpen && (
+        <Link
+          component="button"
+          color="inherit"
+          underline="always"
+          style={{ font: 'inherit', flexShrink: 0, minHeight: 24 }}
+          aria-expanded={isOpen}
+          onClick={() => setOpen(!isOpen)}
+        >
+          {isOpen ? t('gate.newer.less') : more}
+        </Link>
+      )}
     </div>
   );
 };

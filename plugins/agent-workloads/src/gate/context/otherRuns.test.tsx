@@ -104,7 +104,7 @@ describe('a gate beside other runs', () => {
       context: anOutsideRun({ context: { newerRuns } }).dossier.context,
     });
     fireEvent.click(await findButton('Approve'));
-    await screen.findByText(/has just passed this gate/);
+    await screen.findByText(/has just started or passed this gate/);
     await screen.findByText(/^Newer runs have passed this gate/);
     expect(screen.getByLabelText(CONFIRM)).not.toBeChecked();
     expect(api.sent('/decisions')).toEqual([]);

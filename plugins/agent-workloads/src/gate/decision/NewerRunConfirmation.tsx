@@ -13,9 +13,11 @@ export const NewerRunConfirmation = ({ check }: { check: NewerRunCheck }) => {
   const otherRisk = orders.includes('SameSecond')
     ? t('gate.newer.sameSecondRisk')
     : t('gate.newer.olderRisk');
+  const gateRisk = count > 0 ? t('gate.newer.risk', { count }) : otherRisk;
+  const isAtGate = check.passedRuns.every(({ state }) => state !== 'Started');
   return (
     <Notice severity="warning">
-      <div>{count > 0 ? t('gate.newer.risk', { count }) : otherRisk}</div>
+      <div>{isAtGate ? gateRisk : t('gate.newer.startedRisk')}</div>
       <FormControlLabel
         control={
           <Checkbox

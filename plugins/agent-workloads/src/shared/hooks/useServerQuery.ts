@@ -3,6 +3,7 @@ import {
   type Query,
   QueryClient,
   type QueryKey,
+  useIsFetching,
   useMutation,
   type UseMutationResult,
   useQuery,
@@ -75,6 +76,11 @@ export function useInvalidate(...names: string[]): () => void {
   const client = useQueryClient();
   return () =>
     names.forEach(name => client.invalidateQueries({ queryKey: [name] }));
+}
+
+/** True while a query whose key starts with this name is loading. */
+export function useIsLoading(name: string): boolean {
+  return useIsFetching({ queryKey: [name] }, useQueryClient()) > 0;
 }
 
 type Options = {

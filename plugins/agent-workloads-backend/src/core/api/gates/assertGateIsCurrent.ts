@@ -44,7 +44,7 @@ export async function assertGateIsCurrent(
   const terms = computeGateTerms(
     {
       terms: gate.terms,
-      originalRequester: workload.originalRequester,
+      lineage: workload.lineage,
       spec: applySpecDefaults(workload.spec),
       settings: context.settings,
       connection,

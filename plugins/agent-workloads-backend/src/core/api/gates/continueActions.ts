@@ -32,7 +32,10 @@ export async function mayContinueActions(
     context.credentials,
     VIEW_PERMISSIONS,
   );
-  const authors = await findAuthors(context, resource.cluster, resource);
+  const authors = [
+    ...(await findAuthors(context, resource.cluster, resource)),
+    ...(context.liveWorkloads.find(resource)?.authors ?? []),
+  ];
   return (
     trusted?.resolution?.state === 'Approved' &&
     !caller.person?.actor &&
@@ -67,11 +70,10 @@ export async function continueActions(
     throw new NotFoundError(
       `The workload ${ref.name} has no gate ${ref.nodeId} in its current attempt`,
     );
-  const authors = await findAuthors(
-    context,
-    ref.cluster,
-    workload.stored.metadata,
-  );
+  const authors = [
+    ...(await findAuthors(context, ref.cluster, workload.stored.metadata)),
+    ...(workload.authors ?? []),
+  ];
   const viewer = toGateViewer(caller, workload.resource, authors);
   const approvers = getCurrentApprovers(gate);
   const asApprover = viewer && { ...viewer, ownershipEntityRefs: approvers };

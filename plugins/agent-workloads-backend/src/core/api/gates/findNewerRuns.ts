@@ -24,9 +24,9 @@ export interface NewerRunSearch {
   live: LiveWorkload;
   snapshot: AttemptSnapshot;
   gate: WorkloadGate;
-  /** When the first Workflow with the run's values was created. */
+  /** When the run's values first started. */
   createdAt: string;
-  /** The run's own Workflows since then. */
+  /** The run's own Workflows. */
   ownUids: ReadonlyArray<string | undefined>;
 }
 

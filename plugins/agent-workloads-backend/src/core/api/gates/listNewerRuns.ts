@@ -1,96 +1,127 @@
-import {
-  agentWorkloadArtifactReadPermission,
-  agentWorkloadReadPermission,
-  type WorkloadGate,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { describeOrder, listDifferences } from '../../domain/gate/newerRuns';
-import { listRepeatedAttempts } from '../../domain/workload/previousAttempts';
+import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { selectStartedRuns } from '../../domain/gate/newerRuns';
+import { isStartGate } from '../../domain/run/start/startGateId';
+import type { AttemptValues } from '../../domain/workload/attemptValues';
+import { resolveLineage, type Lineage } from '../../domain/workload/lineage';
 import type { AttemptRecord } from '../../storage/history/History';
+import { readAttemptHistory } from '../../storage/history/readAttemptHistory';
 import type { ReadContext } from '../artifacts/readArtifacts';
-import {
-  type GateContext,
-  getGateTitle,
-  showGateValues,
-} from '../artifacts/showGateValues';
-import { getAttemptMask } from '../masking/createRunMask';
+import type { GateContext } from '../artifacts/showGateValues';
 import type { AttemptSnapshot } from '../workloads/AttemptReader';
-import { findNewerRuns } from './findNewerRuns';
+import type { LiveWorkload } from '../workloads/LiveWorkloads';
+import { describeNewerRuns, type OwnRun } from './describeNewerRuns';
+import { findNewerRuns, type FoundRun } from './findNewerRuns';
+import { findNewerRunsGap } from './findNewerRunsGap';
 
-/** The newer runs of a team's pipeline that passed a waiting gate, and then those that wait at it too. */
+/** Several of the latest attempts may belong to one run, or never have started a step. */
+const MAX_ATTEMPTS = 20;
+
+type NewerRuns = Pick<
+  GateContext,
+  'newerRuns' | 'newerRunsIncomplete' | 'newerRunsGap'
+>;
+
+/** The newer runs that passed a waiting gate, or wait at it too. A start gate adds the template's other newer runs. */
 export async function listNewerRuns(
   context: ReadContext,
   snapshot: AttemptSnapshot,
   gate: WorkloadGate,
-): Promise<Pick<GateContext, 'newerRuns' | 'newerRunsIncomplete'>> {
+  { isQuick = false } = {},
+): Promise<NewerRuns> {
   const live = context.liveWorkloads.find(snapshot.resource);
-  const current = live?.status.argoWorkflow;
-  if (!live?.kind.usesConnection || !current?.createdAt) return {};
-  const earlier = await listEarlierWorkflows(context, live, live.seals.scope);
+  const createdAt = live?.status.argoWorkflow?.createdAt;
+  if (!live?.kind.usesConnection || !createdAt) return {};
+  const isRepeated = live.kind.isLaunched && live.attempt > 1;
+  const records = isRepeated
+    ? await context.history.listAttempts(live.seals.scope)
+    : [];
+  const history = readAttemptHistory(live, records);
+  const known =
+    isRepeated && history.attempts.find(each => each.attempt === live.attempt);
+  const since = (known && resolveLineage(known, history).since) || createdAt;
   const search = {
     live,
     snapshot,
     gate,
-    createdAt: earlier.at(-1)?.createdAt ?? current.createdAt,
-    ownUids: [gate.workflowUid, ...earlier.map(({ uid }) => uid)],
+    createdAt: since,
+    ownUids: [gate.workflowUid, ...records.map(each => each.workflow?.uid)],
   };
   const [passed, waiting] = await Promise.all([
     findNewerRuns(context, search, false),
     findNewerRuns(context, search, true),
   ]);
-  // A run that only waits has changed nothing yet.
-  const incomplete = passed.isIncomplete ? { newerRunsIncomplete: true } : {};
-  const found = [...passed.runs, ...waiting.runs];
-  if (found.length === 0) return incomplete;
-
-  const { readable, permitted } = await context.permissions.authorize(
-    context.credentials,
+  return showNewerRuns(
+    context,
+    { live, values: snapshot.values(), since, waiting: { snapshot, gate } },
+    // A run that only waits has changed nothing yet.
     {
-      readable: agentWorkloadReadPermission,
-      permitted: agentWorkloadArtifactReadPermission,
+      runs: [...passed.runs, ...waiting.runs],
+      isCut: passed.isIncomplete,
+      isQuick,
     },
   );
-  const ownMask = await getAttemptMask(context, snapshot);
-  const newerRuns = await Promise.all(
-    found.map(async ({ record, gate: { nodeId, ...newer }, ownGateId }) => {
-      const first = (await listEarlierWorkflows(context, record, record)).at(
-        -1,
-      );
-      const order = describeOrder(
-        first?.createdAt ?? newer.createdAt,
-        search.createdAt,
-      );
-      const run = {
-        ...newer,
-        ...(order && { order }),
-        ...(ownGateId !== gate.nodeId && {
-          gateTitle: ownMask(getGateTitle(snapshot, ownGateId)),
-        }),
-      };
-      const attempt = context.attempts.fromRecord(record);
-      const { resource, view, workloadUid: uid } = attempt;
-      if (!readable.includes(resource)) return run;
-      const link = { name: resource.name, uid, attempt: view.attempt, nodeId };
-      const named = { ...run, ...link, workflowName: view.workflowName };
-      if (!permitted.includes(resource)) return named;
-      const mask = await getAttemptMask(context, attempt);
-      const differences = listDifferences(
-        showGateValues(snapshot, ownGateId, ownMask),
-        showGateValues(attempt, nodeId, mask),
-      );
-      return { ...named, differences };
-    }),
-  );
-  return { newerRuns, ...incomplete };
 }
 
-/** The Workflows of a run's earlier attempts with the same values, newest first. Running those again doesn't make them newer. */
-async function listEarlierWorkflows(
+/** The newer runs of the template, for the attempt that Retry or Run again would start. */
+export async function previewNewerRuns(
+  context: ReadContext,
+  live: LiveWorkload,
+  { lineage: { since }, ...values }: AttemptValues & { lineage: Lineage },
+): Promise<NewerRuns> {
+  if (!live.store.connections.has(live.resource.namespace) || !since) return {};
+  const atGate = { runs: [], isCut: false };
+  return showNewerRuns(context, { live, values, since }, atGate);
+}
+
+async function showNewerRuns(
+  context: ReadContext,
+  own: OwnRun,
+  atGate: { runs: FoundRun[]; isCut: boolean; isQuick?: boolean },
+): Promise<NewerRuns> {
+  const { live, since, waiting } = own;
+  const isForAllRuns = !waiting || isStartGate(waiting.gate.nodeId);
+  const started = isForAllRuns
+    ? await findStartedRuns(context, own, atGate.runs)
+    : { runs: [], isCut: false };
+  const isCut = atGate.isCut || started.isCut;
+  const newerRunsGap = await findNewerRunsGap(context, live, {
+    since,
+    isCut,
+    isForAllRuns,
+    isQuick: atGate.isQuick,
+  });
+  const gap = newerRunsGap && { newerRunsIncomplete: true, newerRunsGap };
+  const found = [...atGate.runs, ...started.runs.map(record => ({ record }))];
+  if (found.length === 0) return { ...gap };
+  return { newerRuns: await describeNewerRuns(context, own, found), ...gap };
+}
+
+/** The template's latest runs since `own` first started, whoever started them, apart from those found at its gate. */
+async function findStartedRuns(
   { history }: ReadContext,
-  run: Pick<AttemptRecord, 'attempt' | 'spec'>,
-  workload: Pick<AttemptRecord, 'clusterUid' | 'workloadUid'>,
-): Promise<Array<NonNullable<AttemptRecord['status']['argoWorkflow']>>> {
-  const archived = run.attempt > 1 ? await history.listAttempts(workload) : [];
-  return listRepeatedAttempts(run, archived).flatMap(
-    ({ status }) => status.argoWorkflow ?? [],
+  { live, values, since }: OwnRun,
+  atGate: readonly FoundRun[],
+): Promise<{ runs: AttemptRecord[]; isCut: boolean }> {
+  const { name, kind = 'WorkflowTemplate' } =
+    values.spec.orchestration.workflowTemplateRef;
+  const records = await history.listAttemptsSince({
+    clusterUid: live.clusterUid,
+    namespace: live.resource.namespace,
+    pipeline: name,
+    // Kubernetes records only whole seconds.
+    since: since.replace(/\.\d+/, ''),
+    exceptWorkloadUid: live.uid,
+    limit: MAX_ATTEMPTS + 1,
+  });
+  const isListed = (record: AttemptRecord) =>
+    atGate.some(
+      ({ record: { workloadUid, attempt }, gate }) =>
+        workloadUid === record.workloadUid &&
+        (gate.state !== 'Waiting' || attempt === record.attempt),
+    );
+  const { runs, isCut } = selectStartedRuns(
+    records.filter(each => each.pipeline.kind === kind && !isListed(each)),
+    since,
   );
+  return { runs, isCut: isCut || records.length > MAX_ATTEMPTS };
 }

@@ -3,13 +3,12 @@ import {
   type PreviousAttempt,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { shortenToDifference } from '../../domain/gate/newerRuns';
-import type { RunParameter } from '../../domain/run/runParameters';
+import { listChangedValues } from '../../domain/workload/attemptValues';
 import { summarizePreviousAttempts } from '../../domain/workload/previousAttempts';
 import type { ReadContext } from '../artifacts/readArtifacts';
 import { getAttemptMask } from '../masking/createRunMask';
 import type { TextMask } from '../masking/maskValues';
 import type { AttemptSnapshot } from '../workloads/AttemptReader';
-import { listShownParameters } from '../workloads/showParameters';
 
 /** How the attempts before a waiting gate's ended. With `withDetails`, also their comments and the values that differ. */
 export async function listPreviousAttempts(
@@ -57,40 +56,18 @@ function listChanges(
   current: AttemptSnapshot,
   mask: TextMask,
 ): PreviousAttempt['changes'] {
-  const [before, now] = [earlier, current].map(readValues);
-  if (!before || !now) return undefined;
-  return [...new Set([...now.keys(), ...before.keys()])]
-    .filter(name => before.get(name) !== now.get(name))
-    .map(name => {
-      const [previous, value] = [before.get(name), now.get(name)].map(
-        text => text && mask(text, name),
-      );
-      return {
-        name,
-        value: shortenToDifference(value, previous),
-        previousValue: shortenToDifference(previous, value),
-      };
-    });
-}
-
-/** Undefined if the attempt's defaults weren't recorded. */
-function readValues(
-  attempt: AttemptSnapshot,
-): Map<string, string | undefined> | undefined {
-  const values = attempt.values();
-  if (!values.parameters) return undefined;
-  const isConnected = attempt.kind?.usesConnection === true;
-  const { objective, targetUrls } = values.spec;
-  // In a connected namespace, the objective is only a title.
-  const instructions: RunParameter[] = isConnected
-    ? []
-    : [
-        { name: 'objective', value: objective },
-        { name: 'targetUrls', value: targetUrls?.join(' ') || undefined },
-      ];
-  return new Map(
-    [...instructions, ...listShownParameters(values, isConnected)].map(
-      ({ name, value }) => [name, value],
-    ),
-  );
+  const [before, now] = [earlier.values(), current.values()];
+  if (!before.parameters || !now.parameters) return undefined;
+  const isConnected = current.kind?.usesConnection === true;
+  return listChangedValues(before, now, isConnected).map(change => {
+    const { name } = change;
+    const [previous, value] = [change.previousValue, change.value].map(
+      text => text && mask(text, name),
+    );
+    return {
+      name,
+      value: shortenToDifference(value, previous),
+      previousValue: shortenToDifference(previous, value),
+    };
+  });
 }

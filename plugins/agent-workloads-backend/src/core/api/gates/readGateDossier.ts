@@ -73,7 +73,11 @@ export async function buildGateDossier(
   const shown = await readGateContext(context, snapshot, dossier.gate, options);
   const isWaiting = gate.state === 'Waiting';
   const otherRuns =
-    shown && isWaiting && (await listNewerRuns(context, snapshot, found.gate));
+    shown &&
+    isWaiting &&
+    (await listNewerRuns(context, snapshot, found.gate, {
+      isQuick: options?.skipFiles,
+    }));
   const ruleParameters = listRuleParameters(
     [found.gate],
     context.clusters.get(ref.cluster)?.connections.get(ref.namespace),

@@ -169,7 +169,7 @@ function findViewerDenial(
     return {
       code: 'self-approval',
       reason:
-        "You can't approve your own request. You chose the values that this retry repeats, last saved the run's schedule, created its batch or one that it was copied from, or started or retried the run in Argo.",
+        "You can't approve your own request. You chose the values that this attempt repeats, last saved the run's schedule, created its batch or one that it was copied from, or started or retried the run in Argo.",
     };
   }
   if (hasDecided(gate, viewer)) {

@@ -10,6 +10,7 @@ import {
   runWorkloadAgain,
   stopWorkload,
 } from '../workloads/controlWorkload';
+import { previewRunAgain } from '../workloads/previewRunAgain';
 import { revokeRemovedRequest } from '../gates/revokeRemovedRequest';
 import type { CoreServices } from '../../wiring/createCoreServices';
 import type { HttpCaller, RouteHelpers } from './handlers';
@@ -26,9 +27,16 @@ const resultMeta = ({ changed }: RequestResult) => ({ changed });
 export function addControlRoutes(
   services: CoreServices,
   router: Router,
-  { mutate }: RouteHelpers,
+  { read, mutate }: RouteHelpers,
 ): void {
   const as = (caller: HttpCaller) => ({ ...services, ...caller });
+  router.get(
+    `${PATH}/run-again`,
+    read((req, caller) =>
+      previewRunAgain({ ...services, ...caller }, parseWorkloadParams(req)),
+    ),
+  );
+
   router.post(
     `${PATH}/run-again`,
     mutate(req => {

@@ -3,6 +3,7 @@ import { ServiceUnavailableError } from '@backstage/errors';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
 import { anEnvironment, aTemplate } from '../../../testUtils';
+import { aConnectedNamespace } from '../../../testUtils/aConnectedNamespace';
 import { anArchivedAttempt } from '../../wiring/__testUtils__/anArchivedAttempt';
 import { recordLaunchKey } from '../workloads/recordLaunchKey';
 import { startApi } from '../../wiring/__testUtils__/startApi';
@@ -85,6 +86,45 @@ describe('POST /workloads with an Idempotency-Key', () => {
     const { body } = await launch();
     expect(before.body).toMatchObject({ name: body.name, problems: [] });
     expect((await preview()).body).toEqual(before.body);
+  });
+
+  it("compares what the client sent, and not today's title and owner", async () => {
+    const connect = (owner: string, title: string) => {
+      const templates = [{ name: 'job', parameters: [] }];
+      api.store.connections.set(
+        'demo',
+        aConnectedNamespace({
+          owner,
+          templates,
+          approvers: ['group:default/risk'],
+        }),
+      );
+      const annotations = { 'workflows.argoproj.io/title': title };
+      api.store.put({
+        ...aTemplate({ metadata: { name: 'job', annotations } }),
+        spec: {
+          entrypoint: 'main',
+          templates: [{ name: 'main', container: { image: 'busybox' } }],
+        },
+      });
+    };
+    const job = {
+      objective: undefined,
+      targetUrls: undefined,
+      pipeline: { name: 'job' },
+    };
+    const titled = { ...job, objective: 'Mine' };
+    connect('group:default/platform', 'Load');
+    const first = await launch(job);
+    await launch(titled, 'other-click');
+    connect('group:default/risk', 'Load the orders');
+    expect((await launch(job)).body).toMatchObject({
+      uid: first.body.uid,
+      objective: 'Load',
+    });
+    expect((await launch(titled)).status).toBe(409);
+    expect((await launch(job, 'other-click')).status).toBe(409);
+    expect(created()).toBe(2);
   });
 
   it('refuses the key for a launch that says something else', async () => {
@@ -240,7 +280,7 @@ describe('a launch that the cleanup has removed', () => {
         .expect(404);
       return body.error.message;
     };
-    expect(await runAgain()).toContain('Copy to a new workload');
+    expect(await runAgain()).toContain('Launch a copy');
     api.decisions['agentworkload.read'] = DENY;
     expect(await runAgain()).toMatch(/^There is no workload/);
   });

@@ -143,7 +143,7 @@ function describeOwnerProblem(
   if (eligible.length === 0)
     return `${others.join(
       ' and ',
-    )} wrote this batch, and nobody can approve their own change. The component needs another owner`;
+    )} wrote this change or has run it before, and nobody can approve their own change. Ask someone else to launch it anew, or give the component another owner`;
   return eligible.some(user => approvers.some(ref => users.get(ref)?.has(user)))
     ? undefined
     : `an approval floor allows only ${approvers.join(

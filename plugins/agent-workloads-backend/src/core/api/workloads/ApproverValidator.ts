@@ -119,8 +119,8 @@ function checkApproverTerms(terms: Terms, users: Users): ApproverCheck {
 function describeExcluded(people: string[], requester = ''): string {
   const names = people.join(' and ');
   if (people.length > 1)
-    return `The only possible approvers are ${names}, who requested the run or wrote what it runs`;
+    return `The only possible approvers are ${names}, who requested the run or chose what it runs`;
   return names === requester.toLocaleLowerCase('en-US')
     ? `The only possible approver is ${requester}, who requested the run`
-    : `The only possible approver is ${names}, who wrote what the workload runs`;
+    : `The only possible approver is ${names}, who chose what the workload runs`;
 }

@@ -43,7 +43,7 @@ import {
   type PreviewRequest,
 } from '../../domain/run/suspend/previewNextSteps';
 import type { NextSteps } from '../../domain/run/suspend/decideNextSteps';
-import type { LastAttempt } from '../../domain/workload/launch/repeatValues';
+import type { AttemptValues } from '../../domain/workload/attemptValues';
 import {
   createTemplateLookup,
   findEnvironment,
@@ -100,7 +100,7 @@ export interface AttemptSnapshot {
   podNameFormat?: string;
   files: RunFolder | undefined;
   /** What it runs with, unmasked. */
-  values(): LastAttempt;
+  values(): AttemptValues;
   /** Set while Argo has the Workflow of a connected run. The defaults that its template has today, unmasked. */
   listDefaults?(): RunParameter[];
   /** What it produced, unmasked. */

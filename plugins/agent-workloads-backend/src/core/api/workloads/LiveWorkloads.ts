@@ -18,9 +18,10 @@ import {
 import { getTargetRef } from '../../domain/pipeline/target';
 import { applyRunChanges, type RunSpec } from '../../domain/workload/spec';
 import { getStopIntent } from '../../domain/workload/stop';
+import { getAttemptBeginning } from '../../domain/workload/getAttemptBeginning';
 import { computeStanding } from '../../domain/workload/standing';
 import type { AttemptRecord, History } from '../../storage/history/History';
-import type { Requester } from '../../domain/workload/seals/launch';
+import type { Lineage } from '../../domain/workload/lineage';
 import type { Sealer } from '../../domain/workload/seals/Sealer';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import {
@@ -69,8 +70,8 @@ export interface LiveWorkload extends WorkloadSnapshot, VerifiedRequests {
   workflow?: Workflow;
   /** The retry that began the current attempt, or that will begin the next. */
   retry?: { attempt: number; by?: string };
-  /** Set if a retry began the current attempt: who chose its values. */
-  originalRequester?: Requester;
+  /** What the current attempt inherits from earlier ones, while Argo has its Workflow. */
+  lineage?: Lineage;
   /** Seals what the backend writes to this workload. */
   seals: WorkloadSeals;
 }
@@ -291,14 +292,11 @@ export class LiveWorkloads {
     const spec = resolveStartedSpec(stored, start?.spec, request?.changes);
     const workload = { ...stored, spec };
     const requester = seals.getRequester(workload, attempt, read, start);
-    const originalRequester = seals.getOriginalRequester(
-      workload,
-      { attempt, original },
-      read,
-    );
+    const lineage = seals.getLineage(workload, { attempt, original }, start);
     const stop = getStopIntent(workload, attempt, stopRequest);
     const connection = store.connections.get(metadata.namespace);
     const kind = getRunKind(stored, { start, workflow, connection });
+    const createdAt = getRunCreationTime(stored, status);
     return {
       store,
       kind,
@@ -317,7 +315,8 @@ export class LiveWorkloads {
         requester: requester.kind === 'known' ? requester.by : undefined,
       },
       uid: metadata.uid,
-      createdAt: getRunCreationTime(stored, status),
+      createdAt,
+      beganAt: getAttemptBeginning({ attempt, createdAt, status }),
       attempt,
       stopping: stop !== undefined,
       spec,
@@ -333,8 +332,8 @@ export class LiveWorkloads {
           ? start?.target?.entityRef
           : getTargetRef(findWorkloadTemplate(store, workload), spec),
       batch: metadata.labels?.[LABELS.batch],
-      originalRequester,
-      authors: listAttemptAuthors(stored, originalRequester),
+      lineage,
+      authors: listAttemptAuthors(stored, lineage),
       schedule: metadata.labels?.[LABELS.schedule],
       ...(!kind.isLaunched && {
         trigger: readTrigger(metadata),

@@ -277,7 +277,7 @@ function readForNextAttempt(
     const { spec } = await readArchivedOrRethrow(context, ref, caller, error);
     const advice = spec.orchestration.workflowRef
       ? 'Submit it again in Argo'
-      : 'Select "Copy to a new workload" on its page, or launch a new workload with the same values';
+      : 'Select "Launch a copy" on its page, or launch a new workload with the same values';
     throw new NotFoundError(
       `The workload ${ref.name} is only in the archive, so it can't run again. ${advice}`,
     );
@@ -410,9 +410,10 @@ async function buildRunRequest(
     by,
     workload,
     template,
+    lineage: repeated.lineage,
     credentials: context.credentials,
   };
-  const { problems } = await validateRunStart(run, context);
+  const { problems, approverWarnings } = await validateRunStart(run, context);
   assertNoProblems(
     [...problems, ...repeated.problems],
     "The workload can't run again",
@@ -430,7 +431,13 @@ async function buildRunRequest(
     by,
     at,
   });
-  return { next, notes: repeated.changes.map(describeParameterChange) };
+  return {
+    next,
+    notes: [
+      ...repeated.changes.map(describeParameterChange),
+      ...approverWarnings,
+    ],
+  };
 }
 
 function keepHidden(

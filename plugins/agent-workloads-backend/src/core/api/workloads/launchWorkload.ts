@@ -253,19 +253,12 @@ async function tryDryRun(
 
 function createLaunched(
   services: CoreServices,
-  {
-    id,
-    store,
-    by,
-    authors,
-    requestedSpec,
-    workload: { metadata, spec },
-  }: Launch,
+  { id, store, by, authors, sentSpec, workload: { metadata, spec } }: Launch,
   { dryRun }: { dryRun: boolean },
 ): Promise<AgentWorkload> {
   const annotations = {
     [ANNOTATIONS.launchId]: id,
-    [ANNOTATIONS.launchDigest]: computeDigest(requestedSpec),
+    [ANNOTATIONS.launchDigest]: computeDigest(sentSpec),
     ...(authors.length > 0 && { [ANNOTATIONS.authors]: authors.join(',') }),
   };
   const workload = { metadata: { ...metadata, annotations }, spec };

@@ -5,11 +5,12 @@ import {
   type ParameterChange,
   type RepeatedValues,
 } from '../../domain/workload/launch/repeatValues';
+import { deriveLineage, type Lineage } from '../../domain/workload/lineage';
 import { getNextAttemptSpec } from '../../domain/workload/runAgain';
 import type { RunSpec } from '../../domain/workload/spec';
 import { findWorkloadTemplate } from '../../kube/templates';
-import { findLastAttempt } from '../../storage/history/findLastAttempt';
 import type { AttemptRecord } from '../../storage/history/History';
+import { readAttemptHistory } from '../../storage/history/readAttemptHistory';
 import type { LiveWorkload } from './LiveWorkloads';
 
 const EFFECTS: Record<ParameterChange['effect'], string> = {
@@ -21,19 +22,26 @@ const EFFECTS: Record<ParameterChange['effect'], string> = {
   unknown: "gets the current default, because its last value wasn't recorded",
 };
 
-/** What the controller would repeat if the next attempt started now. */
+/** What the controller would repeat if the next attempt started now, and what that attempt would inherit. */
 export function computeNextValues(
   live: LiveWorkload,
   records: readonly AttemptRecord[],
   spec: RunSpec = getNextAttemptSpec(live.stored, live.requests),
-): RepeatedValues<RunSpec> {
-  const { store, stored, seals, status } = live;
+): RepeatedValues<RunSpec> & { lineage: Lineage } {
+  const { store, stored, status } = live;
+  const history = readAttemptHistory(live, records);
+  const last = history.attempts.find(({ hasStarted }) => hasStarted);
   const unrecorded = status.argoWorkflow && { spec: live.spec };
-  return repeatValues(findLastAttempt(store, seals, records) ?? unrecorded, {
+  const repeated = repeatValues(last ?? unrecorded, {
     spec,
     template: findWorkloadTemplate(store, stored),
     connection: store.connections.get(stored.metadata.namespace),
   });
+  const attempt = live.attempt + 1;
+  return {
+    ...repeated,
+    lineage: deriveLineage({ ...repeated, attempt }, history),
+  };
 }
 
 /** Why the next round would never start, so that the agent would never get the comment. */

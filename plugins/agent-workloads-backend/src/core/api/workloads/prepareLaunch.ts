@@ -14,6 +14,7 @@ import {
 import type { TermsSettings } from '../../domain/workload/gates/terms';
 import type { Problem } from '../../domain/pipeline/problem';
 import type { GateTimeSettings } from '../../domain/workload/launch/launchDefaults';
+import type { SentSpec } from '../../domain/workload/launch/listRepeatedSpecs';
 import { formatLabel } from '../../domain/pipeline/connected/patterns';
 import {
   assertCacheSynced,
@@ -52,6 +53,8 @@ export interface PreparedLaunch extends RunStartValidation {
   workload: NewWorkload;
   /** What the caller asked for, without the pipeline's defaults. */
   requestedSpec: AgentWorkloadSpec;
+  /** The same without the title and the owner that a connected namespace supplies. */
+  sentSpec: SentSpec;
 }
 
 /** Validates a launch request. `name` is the workload's name. */
@@ -95,6 +98,11 @@ export async function prepareLaunch(
     ...parts,
     ...check,
     requestedSpec: requested.spec,
+    sentSpec: {
+      ...requested.spec,
+      objective: request.objective,
+      ...(connection && { owner: undefined }),
+    },
     problems: [...validateLaunchName(name), ...check.problems],
     warnings: kind.listWarnings(spec, check),
   };

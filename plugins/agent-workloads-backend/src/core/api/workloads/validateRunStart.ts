@@ -7,6 +7,7 @@ import {
   type TermsSettings,
 } from '../../domain/workload/gates/terms';
 import { withRules } from '../../domain/workload/gates/gateTerms';
+import type { Lineage } from '../../domain/workload/lineage';
 import { preflight } from '../../domain/workload/launch/preflight';
 import type { Problem } from '../../domain/pipeline/problem';
 import { applySpecDefaults } from '../../domain/workload/spec';
@@ -52,6 +53,8 @@ export interface RunStartValidation {
   warnings: string[];
   /** Those of the warnings that say who is missing at its gates. */
   approverWarnings: string[];
+  /** The same, and the problems that say so. */
+  approverProblems: string[];
 }
 
 /** A run that the backend is about to request. */
@@ -62,15 +65,15 @@ export interface NextRun {
   template: WorkflowTemplate | undefined;
   /** The requester, if known. */
   by: string | undefined;
-  /** Set for a retry: who chose its values. */
-  authors?: readonly string[];
+  /** What it inherits from the workload's earlier attempts. */
+  lineage?: Lineage;
   /** Of the caller, who must be among the template's launchers, and able to read the run's target. Absent at a scheduled time. */
   credentials?: BackstageCredentials;
 }
 
 /** Validates a run before the backend requests it. */
 export async function validateRunStart(
-  { store, workload, template, by, credentials, authors: known = [] }: NextRun,
+  { store, workload, template, by, credentials, lineage }: NextRun,
   options: LauncherServices & {
     settings: TermsSettings;
     approverValidator: Pick<ApproverValidator, 'check'>;
@@ -96,9 +99,10 @@ export async function validateRunStart(
     pipelineFloor: readPipelineApproval(template).floor,
     settings,
     requester: by,
+    hasUnknownAuthor: lineage?.hasUnknownAuthor,
   };
   const authors = [
-    ...known,
+    ...(lineage?.authors ?? []),
     ...(await findAuthors(options, store.name, metadata)),
   ];
   const run = { termsOptions, template, lookup };
@@ -137,6 +141,12 @@ export async function validateRunStart(
     authors,
     problems: [...problems, ...inspection.problems, ...approvers.problems],
     approverWarnings: approvers.warnings,
+    approverProblems: [
+      ...[...inspection.problems, ...approvers.problems]
+        .filter(({ code }) => code === 'NoApprover')
+        .map(({ message }) => message),
+      ...approvers.warnings,
+    ],
     warnings: [
       ...inspection.warnings,
       ...approvers.warnings,

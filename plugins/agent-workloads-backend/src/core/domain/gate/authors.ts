@@ -15,16 +15,16 @@ export function readAuthors({
   return annotations?.[ANNOTATIONS.authors]?.split(',') ?? [];
 }
 
-/** Adds whoever began the current attempt with a retry in Argo, or chose the values that a retry repeats. */
+/** Adds whoever began the current attempt with a retry in Argo, or chose the values that it repeats. */
 export function listAttemptAuthors(
   workload: Pick<AgentWorkload, 'metadata' | 'status'> | undefined,
-  originalRequester?: { kind: string; by?: string },
+  inherited?: { authors?: readonly string[] },
 ): string[] {
   return [
     ...new Set([
       ...readAuthors(workload?.metadata ?? {}),
       ...(workload?.status?.retriedBy?.users ?? []),
-      ...(originalRequester?.by ? [originalRequester.by] : []),
+      ...(inherited?.authors ?? []),
     ]),
   ];
 }

@@ -3,6 +3,7 @@ import type {
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { withoutTries } from '../argo/nodes/tries';
+import { isStartGate } from '../run/start/startGateId';
 import { truncate } from '../text';
 
 type Values = ReadonlyArray<{ name: string; value?: string }>;
@@ -18,10 +19,17 @@ type GatePath = Record<'id' | 'byItem' | 'byIndex', string>;
 
 const LOOP_ITEM = /\((\d+):([^()]*)\)/g;
 const STATES = ['Waiting', 'Approved', 'Answered', 'Bypassed'] as const;
+const PASSED_STATES: readonly string[] = STATES.slice(1);
+const MAX_STARTED_RUNS = 3;
 const MAX_DIFFERENCES = 10;
 const MAX_VALUE_LENGTH = 200;
 /** How much of a long value is kept before the first character that differs. */
 const CONTEXT_LENGTH = 20;
+
+interface ArchivedRun {
+  status: AgentWorkloadStatus;
+  nodes: readonly NodeView[];
+}
 
 /** A gate, and the run that it is in. */
 interface GateInRun {
@@ -33,10 +41,7 @@ interface GateInRun {
 
 /** How a gate stands in another run. Undefined unless its Workflow may be newer, and passed it or waits there. */
 export function describeNewerGate(
-  {
-    status,
-    nodes,
-  }: { status: AgentWorkloadStatus; nodes: readonly NodeView[] },
+  { status, nodes }: ArchivedRun,
   own: GateInRun,
 ):
   | { nodeId: string; state: (typeof STATES)[number]; createdAt: string }
@@ -48,6 +53,44 @@ export function describeNewerGate(
   const gate = status.gates?.findLast(({ nodeId }) => ids.includes(nodeId));
   const state = STATES.find(known => known === gate?.state);
   return gate && state && { nodeId: gate.nodeId, state, createdAt };
+}
+
+/** The latest few runs that may have changed something, each with its latest such attempt. `attempts` has the latest first. */
+export function selectStartedRuns<
+  T extends ArchivedRun & { workloadUid: string; attempt: number },
+>(attempts: readonly T[], since: string): { runs: T[]; isCut: boolean } {
+  const runs = attempts
+    // An older run that was only approved later came in the right order.
+    .filter(
+      ({ attempt, status }) =>
+        attempt > 1 ||
+        describeOrder(status.argoWorkflow?.createdAt ?? since, since) !==
+          'Older',
+    )
+    .filter(hasStartedSteps)
+    .filter(
+      ({ workloadUid }, index, all) =>
+        all.findIndex(each => each.workloadUid === workloadUid) === index,
+    );
+  return {
+    runs: runs.slice(0, MAX_STARTED_RUNS),
+    isCut: runs.length > MAX_STARTED_RUNS,
+  };
+}
+
+/** False if the attempt has no Workflow, or if a gate has held it back from its beginning. */
+function hasStartedSteps({ status, nodes }: ArchivedRun): boolean {
+  const { argoWorkflow, gates = [] } = status;
+  const holding = gates.filter(({ state }) => !PASSED_STATES.includes(state));
+  if (!argoWorkflow || holding.some(({ nodeId }) => isStartGate(nodeId)))
+    return false;
+  return (
+    holding.length === 0 ||
+    nodes.some(
+      ({ type, startedAt }) =>
+        type !== 'Suspend' && type !== 'Skipped' && startedAt,
+    )
+  );
 }
 
 /** Why another run can't be called newer, from when each first ran with its values. Undefined if it is newer. */

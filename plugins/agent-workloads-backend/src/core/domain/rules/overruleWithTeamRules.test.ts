@@ -121,6 +121,17 @@ it('passes a run of an unknown requester only if the config trusts those', () =>
   expect(passes({ input, allowUnknownRequester: true })).toBe(1);
 });
 
+it("treats whoever chose a run's values like its requester", () => {
+  const origin = { people: ['user:default/linus'], since: '2026-11-01' };
+  const chosenBy = (author: string) =>
+    passes({ input: { authors: [author] }, rule: { origin } });
+  expect(chosenBy('user:default/Linus')).toBe(0);
+  expect(chosenBy('user:default/grace')).toBe(1);
+  const input = { hasUnknownAuthor: true };
+  expect(passes({ input })).toBe(0);
+  expect(passes({ input, allowUnknownRequester: true })).toBe(1);
+});
+
 it.each([
   ['a denial', because('deny', 'confidence-low')],
   [

@@ -267,6 +267,13 @@ function findRuleBlocker(
       'requester',
       'the requester created or edited the rule',
     );
+  if (input.hasUnknownAuthor && !allowUnknownRequester)
+    return buildBlockedReason('requester', 'nobody knows who chose the values');
+  if (input.authors?.some(ref => origin?.people.includes(ref.toLowerCase())))
+    return buildBlockedReason(
+      'requester',
+      'somebody who chose the values created or edited the rule',
+    );
   if (
     until !== undefined &&
     toLocalDay(input.now.iso, input.now.timeZone) > until

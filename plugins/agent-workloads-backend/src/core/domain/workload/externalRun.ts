@@ -73,13 +73,9 @@ export function isShownRun(
   workflow: Workflow,
   connection: Connection,
 ): boolean {
-  const { showAllRuns, excludedRuns = [] } = connection;
-  if (!showAllRuns) return false;
-  const isExcluded = listSeriesNames(workflow).some(name =>
-    excludedRuns.some(pattern => matchesPattern(pattern, name)),
-  );
+  if (!connection.showAllRuns) return false;
   return (
-    !isExcluded ||
+    showsRunsOf(listSeriesNames(workflow), connection) ||
     (hasSuspendTemplate(workflow) &&
       listGateNodes(workflow, connection)?.length !== 0)
   );
@@ -88,9 +84,17 @@ export function isShownRun(
 /** True if `showAllRuns` applies to its runs. */
 export function isShownCronWorkflow(
   { metadata, spec }: CronWorkflow,
-  { showAllRuns = false, excludedRuns = [] }: Connection,
+  connection: Connection,
 ): boolean {
   const names = [metadata.name, spec?.workflowSpec?.workflowTemplateRef?.name];
+  return showsRunsOf(names, connection);
+}
+
+/** True if `showAllRuns` is set, and `excludedRuns` matches none of these names of templates or CronWorkflows. */
+export function showsRunsOf(
+  names: readonly unknown[],
+  { showAllRuns = false, excludedRuns = [] }: Connection,
+): boolean {
   const isExcluded = names.some(
     name =>
       typeof name === 'string' &&

@@ -11,6 +11,7 @@ import type { Workflow, WorkflowTemplate } from '../argo/types';
 import type { Problem } from '../pipeline/problem';
 import type { TemplateLookup } from '../argo/templates/resolveTemplate';
 import type { Run } from '../run/Run';
+import type { Lineage } from './lineage';
 import type { Requester } from './seals/launch';
 import type { WorkloadSeals } from './seals/WorkloadSeals';
 import type { Target } from '../pipeline/target';
@@ -44,8 +45,8 @@ export interface ObservedWorkload {
   /** True if the workload's spec changed after the run started. */
   specChanged: boolean;
   requester: Requester;
-  /** Set for a retry: who chose its values. */
-  originalRequester?: Requester;
+  /** What the attempt inherits from earlier ones. Undefined for the first. */
+  lineage?: Lineage;
   /** The requester, for Argo's labels. Only set before a connected run starts. */
   creator?: Creator;
   /** The requests for further attempts that have a valid seal. */

@@ -1,8 +1,4 @@
-import { aWorkload } from '../../../testUtils';
-import {
-  listRepeatedAttempts,
-  summarizePreviousAttempts,
-} from './previousAttempts';
+import { summarizePreviousAttempts } from './previousAttempts';
 
 const REASONS = { Rejected: 'GateRejected', Stopped: 'Stopped' };
 
@@ -27,25 +23,4 @@ it.each([
   expect(
     summaries.map(each => `${each.attempt} ${each.state}`).join(', '),
   ).toBe(expected);
-});
-
-it.each([
-  ['a:Failed a:Failed', [2, 1]],
-  ['a:Failed b:Failed a:Failed', [3]],
-  ['a:Failed a:Completed a:Failed', [3, 2]],
-])('finds the attempts with the values a in %s', (attempts, expected) => {
-  const specOf = (objective: string) => aWorkload({ spec: { objective } }).spec;
-  const archived = attempts.split(' ').map((text, index) => ({
-    attempt: index + 1,
-    ended: true,
-    phase: text.endsWith('Failed')
-      ? ('Failed' as const)
-      : ('Completed' as const),
-    spec: specOf(text.charAt(0)),
-    status: {},
-  }));
-  const current = { attempt: archived.length + 1, spec: specOf('a') };
-  expect(
-    listRepeatedAttempts(current, archived).map(({ attempt }) => attempt),
-  ).toEqual(expected);
 });

@@ -1,12 +1,10 @@
 import type {
-  AgentWorkloadSpec,
   AgentWorkloadStatus,
   Phase,
   PreviousAttempt,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getEffectiveVotes } from '../gate/evaluateGate';
 import type { WorkloadSeals } from './seals/WorkloadSeals';
-import { areSpecsEquivalent } from './spec';
 import { computeStanding } from './standing';
 
 const MAX_REJECTIONS = 5;
@@ -16,7 +14,6 @@ interface ArchivedAttempt {
   ended: boolean;
   phase: Phase;
   finishedAt?: string;
-  spec: AgentWorkloadSpec;
   status: AgentWorkloadStatus;
 }
 
@@ -29,7 +26,9 @@ export function summarizePreviousAttempts(
   archived: readonly ArchivedAttempt[],
   seals: Pick<WorkloadSeals, 'getTrustedGate'>,
 ): PreviousAttempt[] {
-  const earlier = listEarlier(current, archived);
+  const earlier = archived
+    .filter(({ attempt, ended }) => ended && attempt < current)
+    .sort((a, b) => b.attempt - a.attempt);
   const isMissing = current > 1 && earlier[0]?.attempt !== current - 1;
   const summaries: PreviousAttempt[] = isMissing
     ? [{ attempt: current - 1 }]
@@ -55,30 +54,4 @@ export function summarizePreviousAttempts(
     if (phase === 'Completed') break;
   }
   return summaries;
-}
-
-/**
- * The attempts that led to `current` with the same values, newest first. They end with one that completed, because that
- * put the values into effect.
- */
-export function listRepeatedAttempts<T extends ArchivedAttempt>(
-  current: Pick<ArchivedAttempt, 'attempt' | 'spec'>,
-  archived: readonly T[],
-): T[] {
-  const repeated: T[] = [];
-  for (const earlier of listEarlier(current.attempt, archived)) {
-    if (!areSpecsEquivalent(earlier.spec, current.spec)) break;
-    repeated.push(earlier);
-    if (earlier.phase === 'Completed') break;
-  }
-  return repeated;
-}
-
-function listEarlier<T extends ArchivedAttempt>(
-  current: number,
-  archived: readonly T[],
-): T[] {
-  return archived
-    .filter(({ attempt, ended }) => ended && attempt < current)
-    .sort((a, b) => b.attempt - a.attempt);
 }

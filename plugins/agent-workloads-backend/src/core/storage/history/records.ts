@@ -12,6 +12,7 @@ import type { RunOutputs } from '../../domain/run/readRunOutputs';
 import type { Submission } from '../../domain/run/readSubmission';
 import type { RunParameter } from '../../domain/run/runParameters';
 import type { RunTrace } from '../../domain/run/runTrace';
+import type { Lineage } from '../../domain/workload/lineage';
 import type { Search } from '../../domain/workload/parseSearch';
 import { type Trigger } from '../../domain/run/triggerLabels';
 
@@ -32,6 +33,8 @@ export interface AttemptRecord extends AttemptKey {
   requester?: string;
   /** Who chose what the attempt runs, and so can't approve it either. Absent if there are none, and in old rows. */
   authors?: string[];
+  /** What the attempt inherited from earlier ones. Absent for the first, and in old rows. */
+  lineage?: Lineage;
   /** Ref of the catalog entity that the attempt worked on. */
   target?: string;
   /** The target's repository, as it was sealed at the start. Absent in old rows. */
@@ -119,6 +122,9 @@ export type HistoryFilter =
   /** Times in the API server's format. */
   | { createdSince: string }
   | { createdUntil: string }
+  /** By when the latest attempt began. */
+  | { beganSince: string }
+  | { beganUntil: string }
   | { finishedSince: string }
   | { allOf: readonly HistoryFilter[] }
   | { anyOf: readonly HistoryFilter[] }
@@ -127,6 +133,7 @@ export type HistoryFilter =
 /** Columns that lists can be sorted by. */
 export const SORT_COLUMNS = [
   'created',
+  'began',
   'name',
   'owner',
   'pipeline',
@@ -195,4 +202,5 @@ export interface RunResult {
   /** Only if the query names one. */
   cronWorkflow?: string;
   createdAt: string;
+  beganAt: string;
 }

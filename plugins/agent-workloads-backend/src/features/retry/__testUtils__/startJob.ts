@@ -135,12 +135,11 @@ async function launchJob(
   const { store, clock } = api;
   const KEY = { namespace: 'demo', name: options.name };
   const PATH = `/workloads/embedded/demo/${options.name}`;
-  const ROOT = `${options.name}-1`;
   const status = () => store.workloads.get(KEY)?.status ?? {};
   const workflow = () =>
     store.workflows.get({
       ...KEY,
-      name: status().argoWorkflow?.name ?? ROOT,
+      name: status().argoWorkflow?.name ?? `${options.name}-1`,
     }) as Workflow;
   const settle = async () => {
     for (let turn = 0; turn < 5; turn += 1)
@@ -152,12 +151,14 @@ async function launchJob(
   async function argo(change: (next: Required<Workflow>) => void) {
     await clock.advance(60_000);
     const next = structuredClone({ status: {}, ...workflow() });
-    const parameters = next.spec.arguments?.parameters?.length
-      ? next.spec.arguments
-      : template.spec.arguments;
+    const parameters = new Map(
+      [template.spec, next.spec]
+        .flatMap(spec => spec.arguments?.parameters ?? [])
+        .map(parameter => [parameter.name, parameter]),
+    );
     next.status.storedWorkflowTemplateSpec ??= {
       ...template.spec,
-      arguments: parameters,
+      arguments: { parameters: [...parameters.values()] },
     };
     next.status.phase ||= 'Running';
     next.status.startedAt ??= now();
@@ -168,7 +169,7 @@ async function launchJob(
 
   /** Adds the nodes of these tasks, and ends the run unless one still runs. */
   const run = (phases: Record<string, ArgoNode['phase']>) =>
-    argo(({ status: own }) => {
+    argo(({ status: own, metadata: { name: ROOT } }) => {
       const nodes = (own.nodes ??= {});
       const root = (nodes[ROOT] ??= {
         id: ROOT,

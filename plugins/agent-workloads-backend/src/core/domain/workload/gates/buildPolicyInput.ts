@@ -6,6 +6,7 @@ import type {
   PolicyAction,
   PolicyInput,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { listAttemptAuthors } from '../../gate/authors';
 import { isEmptyProposal, type Proposal } from '../../contract/proposal';
 import {
   type Evidence,
@@ -38,6 +39,7 @@ type WorkloadFacts = Pick<
   | 'kind'
   | 'target'
   | 'usage'
+  | 'lineage'
 >;
 
 /** Builds what the policy sees at a gate: the evidence that approvers see, and the gate's terms. `readGateFacts` completes it. */
@@ -102,7 +104,8 @@ export function buildInputWithoutEvidence(
   gate: WorkloadGate,
 ): PolicyInput {
   const { metadata } = observed.workload;
-  const { spec } = observed;
+  const { spec, lineage } = observed;
+  const authors = listAttemptAuthors(observed.workload, lineage);
   return {
     workload: {
       namespace: metadata.namespace,
@@ -124,6 +127,8 @@ export function buildInputWithoutEvidence(
     ...(gate.terms.requester !== undefined && {
       requester: gate.terms.requester,
     }),
+    ...(authors.length > 0 && { authors }),
+    ...(lineage?.hasUnknownAuthor && { hasUnknownAuthor: true }),
     ...(observed.usage && { usage: observed.usage }),
     modelReadsInternet: true,
     cluster: observed.cluster,

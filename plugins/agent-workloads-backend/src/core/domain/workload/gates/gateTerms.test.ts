@@ -484,21 +484,22 @@ describe('a start gate', () => {
 });
 
 it.each([
-  [undefined, 1],
-  [{ kind: 'known', by: 'user:default/grace' }, 1],
-  [{ kind: 'unknown' }, 2],
-  [{ kind: 'forged' }, 2],
+  [undefined, 'twoApprovers', 1],
+  [{ authors: ['user:default/grace'] }, 'twoApprovers', 1],
+  [{ authors: [], hasUnknownAuthor: true }, 'twoApprovers', 2],
+  [{ authors: [], hasUnknownAuthor: true }, 'refuse', 2],
+  [{ authors: [], hasUnknownAuthor: true }, 'allow', 1],
 ])(
-  'after a launch by %j, a retry needs %d approvals',
-  (originalRequester, requiredApprovals) => {
+  'with the lineage %j and unknownRequester: %s, a gate needs %d approvals',
+  (lineage, unknownRequester, requiredApprovals) => {
     const settings = {
       approvalFloor: {},
       defaultApprovers: [],
-      unknownRequester: 'twoApprovers',
+      unknownRequester,
     };
     const sealed = { requester: 'user:default/ada' };
     expect(
-      getTerms({ rules: [], sealed, source: { originalRequester, settings } }),
+      getTerms({ rules: [], sealed, source: { lineage, settings } }),
     ).toMatchObject({
       ...sealed,
       requiredApprovals,

@@ -26,7 +26,7 @@ export interface TermsOptions {
   pipelineFloor: ApprovalFloor;
   settings: TermsSettings;
   requester: string | undefined;
-  /** True for a retry of values that somebody unknown chose, who may be one of its approvers. */
+  /** True if the attempt repeats values that somebody unknown chose, who may be one of its approvers. */
   hasUnknownAuthor?: boolean;
   /** Set if the pipeline works on a catalog entity. The owner is unknown until a launch names the entity. */
   target?: { owner?: string };
@@ -99,8 +99,11 @@ function tightenTerms(options: TermsOptions): EffectiveTerms {
     terms = { ...terms, approvers: union(terms.approvers, terms.mustInclude) };
   if (terms.onTimeout === 'Escalate' && !terms.escalateTo?.length)
     terms = { ...terms, onTimeout: 'Reject' };
-  const isUnknown = requester === undefined || options.hasUnknownAuthor;
-  if (isUnknown && settings.unknownRequester === 'twoApprovers')
+  // `refuse` only keeps an unknown requester from starting a run. Somebody else can still run its values again.
+  if (
+    (requester === undefined && settings.unknownRequester === 'twoApprovers') ||
+    (options.hasUnknownAuthor && settings.unknownRequester !== 'allow')
+  )
     terms = {
       ...terms,
       requiredApprovals: Math.max(terms.requiredApprovals, 2),

@@ -27,6 +27,7 @@ import {
 import { getWorkflowName } from '../../run/attempts';
 import type { WorkloadSeals } from '../seals/WorkloadSeals';
 import type { Target } from '../../pipeline/target';
+import type { Lineage } from '../lineage';
 import type { DomainSettings } from '../settings';
 import { applySpecDefaults } from '../spec';
 import type { Connection } from '../../pipeline/connected/Connection';
@@ -61,6 +62,7 @@ export interface BuildWorkflowOptions {
   connection?: Connection;
   /** Set if the run must wait at a start gate. */
   suspension?: Suspension;
+  lineage?: Lineage;
   seals: WorkloadSeals;
   settings: DomainSettings;
 }
@@ -156,6 +158,7 @@ export function buildWorkflow(options: BuildWorkflowOptions): object {
           target: options.target,
           kind: kind.name,
           suspension: options.suspension,
+          lineage: options.lineage,
         }),
         [SHARED_FIELDS_ANNOTATION]: computeSharedFieldsDigest(template),
         ...(kind.hasProposals && {

@@ -12,18 +12,12 @@ import {
   omitSuppliedParameters,
   type RunParameter,
 } from '../../run/runParameters';
+import type { AttemptValues } from '../attemptValues';
 import { applyRunChanges, type RunSpec } from '../spec';
 
 export type ParameterChange = NonNullable<
   RunControls['parameterChanges']
 >[number];
-
-/** The newest attempt that has started. */
-export interface LastAttempt {
-  spec: RunSpec;
-  /** Undefined if they weren't recorded. */
-  parameters?: readonly RunParameter[];
-}
 
 interface NextAttempt<S extends RunSpec> {
   spec: S;
@@ -36,6 +30,8 @@ export interface RepeatedValues<S extends RunSpec> {
   values: Record<string, string>;
   /** With those values, for checks. It is never sealed or stored, because nobody chose them. */
   spec: S;
+  /** All that the attempt would run with, including defaults. Undefined without the pipeline. */
+  parameters?: RunParameter[];
   changes: ParameterChange[];
   /** Without values, because more people can read a message. */
   problems: Problem[];
@@ -43,7 +39,7 @@ export interface RepeatedValues<S extends RunSpec> {
 
 /** Gives the next attempt the defaults that the last one ran with, for parameters that users can set. */
 export function repeatValues<S extends RunSpec>(
-  last: LastAttempt | undefined,
+  last: AttemptValues | undefined,
   next: NextAttempt<S>,
 ): RepeatedValues<S> {
   const { spec, template } = next;
@@ -57,8 +53,17 @@ export function repeatValues<S extends RunSpec>(
     kept.map(({ name, lastValue = '' }) => [name, lastValue]),
   );
   const parameters = { ...values, ...spec.orchestration.parameters };
+  const defaults = template && listTemplateParameters(template);
   return {
     values,
+    parameters:
+      defaults &&
+      [
+        ...new Map([
+          ...defaults.map(({ name, default: value }) => [name, value] as const),
+          ...Object.entries(parameters),
+        ]),
+      ].map(([name, value]) => ({ name, value })),
     spec: kept.length > 0 ? applyRunChanges(spec, { parameters }) : spec,
     changes,
     problems: changes.flatMap(({ name, problem }) =>
@@ -74,7 +79,7 @@ export function repeatValues<S extends RunSpec>(
 }
 
 function compareParameters(
-  last: LastAttempt,
+  last: AttemptValues,
   next: NextAttempt<RunSpec> & { template: WorkflowTemplate },
 ): ParameterChange[] {
   const { spec, template, connection } = next;

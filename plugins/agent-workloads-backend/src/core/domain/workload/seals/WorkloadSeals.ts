@@ -21,7 +21,7 @@ import {
 import { pickRevisedFields, type GateRevision } from '../../gate/revision';
 import type { Workflow } from '../../argo/types';
 import type { Target } from '../../pipeline/target';
-import { isExternalRun } from '../externalRun';
+import { toAuthorship, type Lineage } from '../lineage';
 import type { RunSpec } from '../spec';
 import {
   bindResolution,
@@ -77,6 +77,8 @@ export interface AttemptStart {
   kind?: RunKind['name'];
   /** Set if the attempt began suspended. It has its own seal too. */
   suspension?: Suspension;
+  /** Absent for a first attempt, and up to 0.7.0. It has its own seal too. */
+  lineage?: Lineage;
 }
 
 /**
@@ -144,6 +146,17 @@ export class WorkloadSeals {
       : undefined;
   }
 
+  /** The digests of the values that an approval covers. Undefined unless the controller sealed them for this one. */
+  readApprovedOutputs(
+    { approvedOutputs, ...gate }: WorkloadGate,
+    { mac: approval }: RecordedResolution,
+  ): string | undefined {
+    const content = bindToGate(gate, { ...approvedOutputs, approval });
+    return approvedOutputs && this.#verify('approved-outputs', content)
+      ? approvedOutputs.digests
+      : undefined;
+  }
+
   /** The gate with only its validly sealed parts. Undefined if the gate's own seal is invalid. */
   getTrustedGate(stored: WorkloadGate): WorkloadGate | undefined {
     const { record, trusted, decisions, resolution } = this.readGate(stored);
@@ -195,17 +208,21 @@ export class WorkloadSeals {
   }
 
   /**
-   * Who chose the values of a retry, which can't change them: the requester of the attempt that created its Workflow.
-   * Undefined if `attempt` is that attempt itself.
+   * The lineage that an attempt started with. Up to 0.7.0, none was sealed. Such an attempt keeps the terms that it had, in
+   * which only a retry has an author: the requester of `original`, the attempt that created its Workflow.
    */
-  getOriginalRequester(
+  getLineage(
     workload: AgentWorkload,
     { attempt, original }: { attempt: number; original: number },
-    requests?: VerifiedRequests,
-  ): Requester | undefined {
-    return original === attempt || isExternalRun(workload)
-      ? undefined
-      : this.getRequester(workload, original, requests);
+    start: AttemptStart | undefined,
+  ): Lineage | undefined {
+    if (!start || start.lineage || original === attempt) return start?.lineage;
+    const requester = this.getRequester(workload, original);
+    return {
+      ...toAuthorship(requester.kind === 'known' ? requester.by : undefined),
+      since: workload.metadata.creationTimestamp,
+      isIncomplete: true,
+    };
   }
 
   /** The `series` of `request.json`. It is built from uids, so a re-created schedule or workload starts a new one. */
@@ -223,7 +240,8 @@ export class WorkloadSeals {
     const text = metadata.annotations?.[ANNOTATIONS.terms];
     if (text === undefined) return undefined;
     try {
-      const { terms, spec, target, mac, kind, suspension } = JSON.parse(text);
+      const { terms, spec, target, mac, kind, suspension, lineage } =
+        JSON.parse(text);
       if (
         suspension &&
         (suspension.attempt !== attempt ||
@@ -232,6 +250,8 @@ export class WorkloadSeals {
         return undefined;
       if (kind && !this.#verify('run-kind', { ...kind, attempt }))
         return undefined;
+      if (lineage && !this.#verify('lineage', { ...lineage, attempt }))
+        return undefined;
       return this.#verify('attempt', { attempt, terms, spec, target, mac })
         ? {
             terms,
@@ -239,6 +259,7 @@ export class WorkloadSeals {
             ...(target && { target }),
             ...(kind && { kind: kind.name }),
             ...(suspension && { suspension }),
+            ...(lineage && { lineage: lineage.value }),
           }
         : undefined;
     } catch {
@@ -305,6 +326,16 @@ export class WorkloadSeals {
     return { ...resolution, mac };
   }
 
+  /** Seals the digests of the values that an approval covers. They have their own seal, because older CRDs drop them. */
+  sealApprovedOutputs(
+    gate: GateKey,
+    { mac: approval }: RecordedResolution,
+    digests: string,
+  ): WorkloadGate['approvedOutputs'] {
+    const content = bindToGate(gate, { digests, approval });
+    return { digests, mac: this.#seal('approved-outputs', content) };
+  }
+
   /** Seals why the agent proposed nothing. It has its own seal, because a cluster with older CRDs drops it. */
   sealNothingFound(gate: GateKey, found: { summary: string }): NothingFound {
     return this.#sealForGate('nothing-found', gate, found);
@@ -352,7 +383,12 @@ export class WorkloadSeals {
       ...start.suspension,
       mac: this.#seal('suspension', start.suspension),
     };
-    return JSON.stringify({ terms, spec, target, mac, kind, suspension });
+    const lineage = start.lineage && {
+      value: start.lineage,
+      mac: this.#seal('lineage', { value: start.lineage, attempt }),
+    };
+    const parts = { terms, spec, target, mac, kind, suspension, lineage };
+    return JSON.stringify(parts);
   }
 
   /**

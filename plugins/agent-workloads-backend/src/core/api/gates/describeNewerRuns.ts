@@ -1,0 +1,136 @@
+import {
+  agentWorkloadArtifactReadPermission,
+  agentWorkloadReadPermission,
+  type WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { describeOrder, listDifferences } from '../../domain/gate/newerRuns';
+import { getArchivedKind } from '../../domain/run/runKind';
+import type { AttemptValues } from '../../domain/workload/attemptValues';
+import { resolveLineage } from '../../domain/workload/lineage';
+import type { AttemptRecord } from '../../storage/history/History';
+import { toKnownAttempt } from '../../storage/history/readAttemptHistory';
+import type { ReadContext } from '../artifacts/readArtifacts';
+import {
+  type GateContext,
+  getGateTitle,
+  showGateValues,
+} from '../artifacts/showGateValues';
+import { createRunMask, getAttemptMask } from '../masking/createRunMask';
+import type { TextMask } from '../masking/maskValues';
+import type { AttemptSnapshot } from '../workloads/AttemptReader';
+import type { LiveWorkload } from '../workloads/LiveWorkloads';
+import { maskRunParameters } from '../workloads/showParameters';
+import type { FoundRun } from './findNewerRuns';
+
+type NewerRun = NonNullable<GateContext['newerRuns']>[number];
+
+/** The run that could undo the work of newer ones. */
+export interface OwnRun {
+  live: LiveWorkload;
+  values: AttemptValues;
+  /** When its values first started. */
+  since: string;
+  /** Set if it waits at a gate. */
+  waiting?: { snapshot: AttemptSnapshot; gate: WorkloadGate };
+}
+
+/** Names the runs that the caller may read, with the differing values that they may see. */
+export async function describeNewerRuns(
+  context: ReadContext,
+  own: OwnRun,
+  found: ReadonlyArray<Partial<FoundRun> & { record: AttemptRecord }>,
+): Promise<NewerRun[]> {
+  const { readable, permitted } = await context.permissions.authorize(
+    context.credentials,
+    {
+      readable: agentWorkloadReadPermission,
+      permitted: agentWorkloadArtifactReadPermission,
+    },
+  );
+  const { live, values, waiting } = own;
+  const ownMask = await getOwnMask(context, own);
+  return Promise.all(
+    found.map(async ({ record, gate, ownGateId = '' }): Promise<NewerRun> => {
+      const createdAt =
+        record.status.argoWorkflow?.createdAt ?? record.createdAt;
+      const since = (await findFirstStart(context, record)) ?? createdAt;
+      const order = describeOrder(since, own.since);
+      const atGate = gate && waiting;
+      const run: NewerRun = {
+        state: gate?.state ?? 'Started',
+        createdAt,
+        ...(order && { order }),
+        ...(atGate &&
+          ownGateId !== waiting.gate.nodeId && {
+            gateTitle: ownMask(getGateTitle(waiting.snapshot, ownGateId)),
+          }),
+      };
+      const attempt = context.attempts.fromRecord(record);
+      const { resource, view, workloadUid: uid } = attempt;
+      if (!readable.includes(resource)) return run;
+      const named = {
+        ...run,
+        name: resource.name,
+        uid,
+        attempt: view.attempt,
+        workflowName: view.workflowName,
+        ...(gate ? { nodeId: gate.nodeId } : { runState: view.state }),
+      };
+      if (![resource, live.resource].every(each => permitted.includes(each)))
+        return named;
+      const mask = await getAttemptMask(context, attempt);
+      const differences = atGate
+        ? listDifferences(
+            showGateValues(waiting.snapshot, ownGateId, ownMask),
+            showGateValues(attempt, gate.nodeId, mask),
+          )
+        : compareParameters([values, ownMask], [attempt.values(), mask]);
+      return { ...named, differences };
+    }),
+  );
+}
+
+/** Undefined if either run's values weren't recorded. */
+function compareParameters(
+  ...runs: Array<[AttemptValues, TextMask]>
+): NewerRun['differences'] {
+  const [own, other] = runs.map(
+    ([{ parameters }, mask]) =>
+      parameters && {
+        inputs: [],
+        parameters: maskRunParameters(parameters, mask),
+      },
+  );
+  return own && other && listDifferences(own, other);
+}
+
+async function getOwnMask(
+  context: ReadContext,
+  { live, values, waiting }: OwnRun,
+): Promise<TextMask> {
+  const last =
+    waiting?.snapshot ?? (await context.attempts.getLive(live, live.attempt));
+  const maskLast = last && (await getAttemptMask(context, last));
+  const maskNext = createRunMask(
+    await context.getSecrets(live.resource),
+    values.parameters ?? [],
+  );
+  return (text, name) => maskNext(maskLast?.(text, name) ?? text, name);
+}
+
+/** When the values of another run first started. Undefined if that was with its own Workflow. */
+async function findFirstStart(
+  { history }: ReadContext,
+  record: AttemptRecord,
+): Promise<string | undefined> {
+  const { attempt, lineage, createdAt } = record;
+  if (attempt === 1 || !getArchivedKind(record).isLaunched) return undefined;
+  const isSealed = lineage && !lineage.isIncomplete;
+  const records = isSealed ? [] : await history.listAttempts(record);
+  const attempts = records.map(toKnownAttempt);
+  return resolveLineage(toKnownAttempt(record), {
+    attempts,
+    createdAt,
+    isConnected: true,
+  }).since;
+}
