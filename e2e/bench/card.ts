@@ -137,7 +137,9 @@ async function measure(db: Knex, days: number) {
       });
       const lists = await countPages(db, async () => {
         for (const filter of [`owner=${ref}`, ...label])
-          await load(`${url}/workloads?archived=true&limit=5&${filter}`);
+          await load(
+            `${url}/workloads?archived=true&sort=-began&limit=5&${filter}`,
+          );
       });
       counts.push({ card, lists });
     }

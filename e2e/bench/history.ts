@@ -36,6 +36,8 @@ const daysAgo = (days: number): string => toTimestamp(NOW - days * DAY_MS);
 const pick = (count: number): number => Math.floor(Math.random() * count);
 
 const VIEWS = [
+  'sort=-began',
+  'sort=began',
   'sort=-created',
   'sort=created',
   'sort=name',
@@ -49,8 +51,8 @@ const VIEWS = [
   'pipeline=pipeline-3-1',
   'startedByMe=true',
   'mine=true',
-  `createdSince=${daysAgo(30)}`,
-  `createdUntil=${daysAgo(300)}`,
+  `beganSince=${daysAgo(30)}`,
+  `beganUntil=${daysAgo(300)}`,
   `finishedSince=${daysAgo(30)}`,
   `shown=Failed&finishedSince=${daysAgo(1)}`,
 ];
@@ -125,7 +127,8 @@ async function fill(db: Knex, size: number): Promise<void> {
 }
 
 async function readPage(url: string, query: string): Promise<WorkloadPage> {
-  const response = await fetch(`${url}/workloads?${PAGE}&${query}`);
+  const sort = query.includes('sort=') ? '' : '&sort=-began';
+  const response = await fetch(`${url}/workloads?${PAGE}${sort}&${query}`);
   if (!response.ok) throw new Error(`${query}: ${await response.text()}`);
   return response.json();
 }
@@ -172,7 +175,7 @@ async function measure(
     if (items.length !== 25 || total !== MAX_TOTAL)
       throw new Error(`The page has ${items.length} of ${total} workloads`);
     // For comparison: the exact total has no limit.
-    await compare(urls, 'sort=-created');
+    await compare(urls, 'sort=-began');
     for (const view of views)
       checkLimit(await compare(urls, `maxTotal=${MAX_TOTAL}&${view}`), 2, '×');
   } finally {
@@ -187,7 +190,7 @@ void withDatabases(SIZES.length, async databases => {
   await measure(databases, { result: AuthorizeResult.ALLOW }, VIEWS);
   console.log('own teams and runs');
   await measure(databases, OWN_TEAMS, [
-    'sort=-created',
+    'sort=-began',
     'sort=name',
     'shown=Failed',
   ]);

@@ -73,7 +73,7 @@ export async function startList(
       change(Math.floor(Math.random() * count));
       const before = process.cpuUsage();
       const start = performance.now();
-      const response = await fetch(`${url}/workloads`);
+      const response = await fetch(`${url}/workloads?sort=-began`);
       const page = await response.json();
       const wall = performance.now() - start;
       const { user, system } = process.cpuUsage(before);

@@ -11,6 +11,7 @@ const INDEXES = {
   attempts_began_pipeline_idx: `(pipeline, ${ORDER})`,
   attempts_began_owner_idx: `((coalesce(owner, '')), ${ORDER})`,
   attempts_began_shown_idx: `((coalesce(standing, phase)), ${ORDER})`,
+  attempts_began_batch_idx: ifSet('batch'),
   attempts_began_requester_idx: ifSet('requester'),
   attempts_began_submitter_idx: ifSet('submitter'),
   attempts_began_target_idx: ifSet('target'),

@@ -2477,6 +2477,26 @@ export const spec = {
             }
           },
           {
+            "name": "beganSince",
+            "in": "query",
+            "allowReserved": true,
+            "description": "Returns only workloads whose `beganAt` is at or after this time.",
+            "schema": {
+              "type": "string",
+              "format": "date-time"
+            }
+          },
+          {
+            "name": "beganUntil",
+            "in": "query",
+            "allowReserved": true,
+            "description": "Returns only workloads whose `beganAt` is at or before this time.",
+            "schema": {
+              "type": "string",
+              "format": "date-time"
+            }
+          },
+          {
             "name": "finishedSince",
             "in": "query",
             "allowReserved": true,
@@ -2517,7 +2537,7 @@ export const spec = {
             "name": "q",
             "in": "query",
             "allowReserved": true,
-            "description": "Returns only workloads that match every word: their name, objective or pipeline contains it, or they have an Argo Workflow or a pod with this name. The eighth word and all after it count as one phrase. In `name=value` and `name: value`, only the value counts. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked.",
+            "description": "Returns only workloads of which one attempt matches every word: their name, objective or pipeline contains it, or they have an Argo Workflow or a pod with this name. The eighth word and all after it count as one phrase. In `name=value` and `name: value`, only the value counts. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked.",
             "schema": {
               "type": "string",
               "maxLength": 200
@@ -2536,12 +2556,14 @@ export const spec = {
             "name": "sort",
             "in": "query",
             "allowReserved": true,
-            "description": "The field to sort by. A leading `-` sorts in descending order.",
+            "description": "The field to sort by. A leading `-` sorts in descending order. With `-began`, the workload whose latest attempt began last comes first.",
             "schema": {
               "type": "string",
               "enum": [
                 "created",
                 "-created",
+                "began",
+                "-began",
                 "name",
                 "-name",
                 "owner",
@@ -3061,13 +3083,36 @@ export const spec = {
           }
         }
       ],
+      "get": {
+        "operationId": "previewRunAgain",
+        "tags": [
+          "Workloads"
+        ],
+        "summary": "Preview a rerun",
+        "description": "Says what to check before the caller runs a workload again with the same values. It needs the same permission as `runAgain`, and changes nothing. The workload's `controls.refusals` says whether it can run again.",
+        "responses": {
+          "200": {
+            "description": "What to check before the rerun.",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/RunAgainPreview"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      },
       "post": {
         "operationId": "runAgain",
         "tags": [
           "Workloads"
         ],
         "summary": "Run a workload again",
-        "description": "Starts a new attempt, with the caller as its requester. Its gates need new approvals. Repeating the same request does not start a further attempt. Returns 409 for approval requests, for runs started outside Backstage, and while the current attempt can still continue.",
+        "description": "Starts a new attempt, with the caller as its requester. Its gates need new approvals. Unless a value changes, those who chose the values still can't approve it. Repeating the same request does not start a further attempt. Returns 409 for approval requests, for runs started outside Backstage, and while the current attempt can still continue.",
         "requestBody": {
           "required": true,
           "content": {
@@ -6961,7 +7006,7 @@ export const spec = {
                 },
                 "lastRuns": {
                   "type": "array",
-                  "description": "Up to five finished runs, most recently launched first.",
+                  "description": "Up to five finished runs, most recently started first.",
                   "items": {
                     "type": "object",
                     "required": [
@@ -6993,6 +7038,11 @@ export const spec = {
                         "type": "string",
                         "format": "date-time",
                         "description": "When the run's workload was created."
+                      },
+                      "beganAt": {
+                        "type": "string",
+                        "format": "date-time",
+                        "description": "When its latest attempt began."
                       }
                     }
                   }
@@ -8190,6 +8240,31 @@ export const spec = {
             "format": "date-time",
             "description": "When the workload was created."
           },
+          "beganAt": {
+            "type": "string",
+            "format": "date-time",
+            "description": "When the attempt started, or until then, when it was requested. A retry and the approval of a start gate both count as a start. The UI dates and sorts its lists by it."
+          },
+          "matchedAttempt": {
+            "type": "object",
+            "description": "In a list with `q`, the latest attempt that matches the search, if that is an earlier one.",
+            "required": [
+              "attempt"
+            ],
+            "properties": {
+              "attempt": {
+                "type": "integer",
+                "description": "The number of that attempt."
+              },
+              "parameters": {
+                "type": "array",
+                "items": {
+                  "$ref": "#/components/schemas/Parameter"
+                },
+                "description": "That attempt's values, under the same conditions as the workload's `parameters`."
+              }
+            }
+          },
           "startedAt": {
             "type": "string",
             "format": "date-time",
@@ -8842,7 +8917,7 @@ export const spec = {
             "items": {
               "type": "string"
             },
-            "description": "What to check before the retry, as text for display: an edit of the template that it won't use, another active run of its schedule, or a later gate that lacks approvers."
+            "description": "What to check before the retry, as text for display: an edit of the template or a new default that it won't use, another active run of its schedule, or a later gate that lacks approvers."
           },
           "approval": {
             "type": "object",
@@ -8863,6 +8938,50 @@ export const spec = {
                 "description": "Why the gate might never get its approvals, for example because the caller is its only approver."
               }
             }
+          },
+          "newerRuns": {
+            "type": "array",
+            "items": {
+              "$ref": "#/components/schemas/NewerRun"
+            },
+            "description": "The newest three runs of the same template that began after the run's values first started, whoever started them. Only in a connected namespace."
+          },
+          "newerRunsIncomplete": {
+            "type": "boolean",
+            "description": "True if `newerRuns` may lack a newer run."
+          },
+          "newerRunsGap": {
+            "$ref": "#/components/schemas/NewerRunsGap"
+          }
+        }
+      },
+      "RunAgainPreview": {
+        "type": "object",
+        "description": "What to check before a workload runs again with the same values.",
+        "required": [
+          "approverProblems"
+        ],
+        "properties": {
+          "approverProblems": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "Why the run's gates might never get their approvals, for example because its only approver chose its values."
+          },
+          "newerRuns": {
+            "type": "array",
+            "items": {
+              "$ref": "#/components/schemas/NewerRun"
+            },
+            "description": "The newest three runs of the same template that began after the run's values first started, whoever started them. Only in a connected namespace."
+          },
+          "newerRunsIncomplete": {
+            "type": "boolean",
+            "description": "True if `newerRuns` may lack a newer run."
+          },
+          "newerRunsGap": {
+            "$ref": "#/components/schemas/NewerRunsGap"
           }
         }
       },
@@ -9517,9 +9636,18 @@ export const spec = {
           }
         }
       },
+      "NewerRunsGap": {
+        "type": "string",
+        "description": "Why a newer run may be missing. Only present with `newerRunsIncomplete`. `History`: the archive may have lost runs, for example in a restore. `OutsideRuns`: the backend hasn't recorded all runs that started outside Backstage, for example because `showAllRuns` is off. `Limit`: there are more runs than the backend searches or lists.",
+        "enum": [
+          "History",
+          "OutsideRuns",
+          "Limit"
+        ]
+      },
       "NewerRun": {
         "type": "object",
-        "description": "A newer run of the same pipeline that passed a gate, or waits at it too. It is only named if the caller may read it.",
+        "description": "A newer run of the same pipeline, whose work this run could undo. It is only named if the caller may read it.",
         "required": [
           "state",
           "createdAt"
@@ -9531,9 +9659,18 @@ export const spec = {
               "Waiting",
               "Approved",
               "Answered",
-              "Bypassed"
+              "Bypassed",
+              "Started"
             ],
-            "description": "The state of the gate in that run."
+            "description": "The state of the same gate in that run. `Started`: the run has started a step, and no gate is compared. That is possible at a start gate, and in the preview of a retry or rerun."
+          },
+          "runState": {
+            "allOf": [
+              {
+                "$ref": "#/components/schemas/WorkloadState"
+              }
+            ],
+            "description": "The state of that run. Only present if `state` is `Started`."
           },
           "createdAt": {
             "type": "string",
@@ -9546,7 +9683,7 @@ export const spec = {
               "SameSecond",
               "Older"
             ],
-            "description": "Absent if that run is known to be newer. `SameSecond`: both runs were created in the same second, so their order is unknown. `Older`: it is older, but was run again with the same values after this run was created."
+            "description": "Absent if that run is known to be newer. `SameSecond`: both runs were created in the same second, so their order is unknown. `Older`: it is older, but was started or repeated after this run was created."
           },
           "name": {
             "type": "string",
@@ -9562,7 +9699,7 @@ export const spec = {
           },
           "nodeId": {
             "type": "string",
-            "description": "The Argo node ID of the gate in that run."
+            "description": "The Argo node ID of the gate in that run. Absent if no gate is compared."
           },
           "workflowName": {
             "type": "string",
@@ -9859,11 +9996,14 @@ export const spec = {
             "items": {
               "$ref": "#/components/schemas/NewerRun"
             },
-            "description": "Up to three newer runs that passed this gate, then up to three that wait at it, the most similar first. Only at a waiting gate of a connected namespace."
+            "description": "Up to three newer runs that passed this gate, then up to three that wait at it, the most similar first. A start gate also lists the newest three other runs of the template, whoever started them. Only at a waiting gate of a connected namespace."
           },
           "newerRunsIncomplete": {
             "type": "boolean",
-            "description": "True if the search for newer runs was cut short, so that `newerRuns` may lack one that passed this gate with similar values."
+            "description": "True if `newerRuns` may lack a run that passed this gate with similar values, or at a start gate, any newer run of the template."
+          },
+          "newerRunsGap": {
+            "$ref": "#/components/schemas/NewerRunsGap"
           },
           "locks": {
             "type": "array",
@@ -14037,6 +14177,11 @@ export const spec = {
                   "type": "string",
                   "format": "date-time",
                   "description": "When the run was created."
+                },
+                "beganAt": {
+                  "type": "string",
+                  "format": "date-time",
+                  "description": "When its latest attempt began."
                 }
               }
             }
@@ -14364,7 +14509,7 @@ export const spec = {
           },
           "lastRun": {
             "type": "object",
-            "description": "The schedule's most recent workload that is still in the cluster.",
+            "description": "The schedule's workload that began last.",
             "required": [
               "name",
               "state",
@@ -14388,6 +14533,11 @@ export const spec = {
                 "type": "string",
                 "format": "date-time",
                 "description": "When the schedule launched the workload."
+              },
+              "beganAt": {
+                "type": "string",
+                "format": "date-time",
+                "description": "When its latest attempt began."
               }
             }
           },
@@ -14831,7 +14981,7 @@ export const spec = {
           },
           "copy": {
             "type": "object",
-            "description": "What a launch of the current template can take over from a run that was started outside Backstage. The pipeline's `problems` say whether the caller may launch it.",
+            "description": "What a launch of the current template can take over from a run in a connected namespace. The pipeline's `problems` say whether the caller may launch it.",
             "required": [
               "parameters",
               "omitted"
@@ -14872,7 +15022,7 @@ export const spec = {
                         "Masked",
                         "NotAChoice"
                       ],
-                      "description": "Why the value is omitted. `Hidden` means that `parametersProblem` applies, `NotListed` that the connection doesn't let launchers set it, `Expression` that it contains `{{`, and `FromSource` that Argo read it from a ConfigMap."
+                      "description": "Why the value is omitted. `Hidden` means that `parametersProblem` applies, `NotRecorded` that the run has no known value for it, `NotListed` that the connection doesn't let launchers set it, `Expression` that it contains `{{`, and `FromSource` that Argo read it from a ConfigMap."
                     }
                   }
                 }
@@ -14882,13 +15032,13 @@ export const spec = {
                 "items": {
                   "type": "string"
                 },
-                "description": "The fields of the Workflow's spec that differ from the template and that a launch can't set, such as `entrypoint` or `arguments.artifacts.data`. Absent if they weren't recorded."
+                "description": "The fields of the Workflow's spec that differ from the template and that a launch can't set, such as `entrypoint` or `arguments.artifacts.data`. Absent if they weren't recorded, and for a run that Backstage launched."
               }
             }
           },
           "copyProblem": {
             "type": "string",
-            "description": "Why a run that was started outside Backstage has no `copy`."
+            "description": "Why a run in a connected namespace has no `copy`."
           },
           "outputs": {
             "type": "object",

@@ -702,13 +702,15 @@ paths:
         - { name: target, in: query, allowReserved: true, description: Returns only workloads that work on the catalog entity with this ref., schema: { type: string, maxLength: 253 } }
         - { name: createdSince, in: query, allowReserved: true, description: Returns only workloads created at or after this time., schema: { type: string, format: date-time } }
         - { name: createdUntil, in: query, allowReserved: true, description: Returns only workloads created at or before this time., schema: { type: string, format: date-time } }
+        - { name: beganSince, in: query, allowReserved: true, description: Returns only workloads whose `beganAt` is at or after this time., schema: { type: string, format: date-time } }
+        - { name: beganUntil, in: query, allowReserved: true, description: Returns only workloads whose `beganAt` is at or before this time., schema: { type: string, format: date-time } }
         - { name: finishedSince, in: query, allowReserved: true, description: Returns only workloads that have finished since this time., schema: { type: string, format: date-time } }
         - { name: mine, in: query, allowReserved: true, description: 'If true, returns only workloads whose latest attempt the caller started, or that the caller or one of their groups owns.', schema: { type: boolean } }
         - { name: startedByMe, in: query, allowReserved: true, description: "If true, returns only workloads whose latest attempt the caller started, and runs that they submitted in Argo, according to its labels.", schema: { type: boolean } }
         - { name: waitingForMe, in: query, allowReserved: true, description: "If true, returns only workloads with a waiting gate that the caller can decide. If false, only those with a waiting gate that the caller can't decide.", schema: { type: boolean } }
-        - { name: q, in: query, allowReserved: true, description: "Returns only workloads that match every word: their name, objective or pipeline contains it, or they have an Argo Workflow or a pod with this name. The eighth word and all after it count as one phrase. In `name=value` and `name: value`, only the value counts. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked.", schema: { type: string, maxLength: 200 } }
+        - { name: q, in: query, allowReserved: true, description: "Returns only workloads of which one attempt matches every word: their name, objective or pipeline contains it, or they have an Argo Workflow or a pod with this name. The eighth word and all after it count as one phrase. In `name=value` and `name: value`, only the value counts. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked.", schema: { type: string, maxLength: 200 } }
         - { name: withParameters, in: query, allowReserved: true, description: 'If true, the workloads of connected namespaces have their `parameters`.', schema: { type: boolean } }
-        - { name: sort, in: query, allowReserved: true, description: The field to sort by. A leading `-` sorts in descending order., schema: { type: string, enum: [created, -created, name, -name, owner, -owner, pipeline, -pipeline, state, -state, deadline, -deadline], default: -created } }
+        - { name: sort, in: query, allowReserved: true, description: 'The field to sort by. A leading `-` sorts in descending order. With `-began`, the workload whose latest attempt began last comes first.', schema: { type: string, enum: [created, -created, began, -began, name, -name, owner, -owner, pipeline, -pipeline, state, -state, deadline, -deadline], default: -created } }
         - { name: cursor, in: query, allowReserved: true, description: The `nextCursor` of the previous page. Omit it to get the first page., schema: { type: string, maxLength: 1024 } }
         - { name: limit, in: query, allowReserved: true, description: The maximum number of items on a page., schema: { type: integer, minimum: 1, maximum: 100, default: 25 } }
         - { name: archived, in: query, allowReserved: true, description: 'If true, lists the archived workloads whose latest attempt has finished, including deleted ones, instead of the workloads in the clusters.', schema: { type: boolean, default: false } }
@@ -846,11 +848,21 @@ paths:
         default: { $ref: '#/components/responses/Error' }
   /workloads/{cluster}/{namespace}/{name}/run-again:
     parameters: [*cluster, *namespace, *workloadName, *workloadUid]
+    get:
+      operationId: previewRunAgain
+      tags: [Workloads]
+      summary: Preview a rerun
+      description: Says what to check before the caller runs a workload again with the same values. It needs the same permission as `runAgain`, and changes nothing. The workload's `controls.refusals` says whether it can run again.
+      responses:
+        '200':
+          description: What to check before the rerun.
+          content: { application/json: { schema: { $ref: '#/components/schemas/RunAgainPreview' } } }
+        default: { $ref: '#/components/responses/Error' }
     post:
       operationId: runAgain
       tags: [Workloads]
       summary: Run a workload again
-      description: Starts a new attempt, with the caller as its requester. Its gates need new approvals. Repeating the same request does not start a further attempt. Returns 409 for approval requests, for runs started outside Backstage, and while the current attempt can still continue.
+      description: Starts a new attempt, with the caller as its requester. Its gates need new approvals. Unless a value changes, those who chose the values still can't approve it. Repeating the same request does not start a further attempt. Returns 409 for approval requests, for runs started outside Backstage, and while the current attempt can still continue.
       requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/RunAgainRequest' } } } }
       responses:
         '200': { $ref: '#/components/responses/Requested' }
@@ -1895,7 +1907,7 @@ components:
                     count: { type: integer, description: How many of the pipeline's unfinished runs are in this state. }
               lastRuns:
                 type: array
-                description: Up to five finished runs, most recently launched first.
+                description: Up to five finished runs, most recently started first.
                 items:
                   type: object
                   required: [name, uid, state, createdAt]
@@ -1906,6 +1918,7 @@ components:
                     standing: { $ref: '#/components/schemas/Standing' }
                     target: { type: string, description: The ref of the catalog entity that the run worked on. }
                     createdAt: { type: string, format: date-time, description: When the run's workload was created. }
+                    beganAt: { type: string, format: date-time, description: When its latest attempt began. }
         restricted: { type: boolean, description: True if the permission policy may hide runs from the caller. }
         incomplete: { type: array, description: "The clusters and namespaces that the backend can't read at the moment, so their data may be missing or outdated.", items: { $ref: '#/components/schemas/Gap' } }
     EnvironmentDetail:
@@ -2223,6 +2236,14 @@ components:
         blocked: { type: string, description: "Why the run or one of its steps can't start. Absent if the run only waits, such as for budget or in a batch's queue: `message` then says why." }
         attempt: { type: integer, description: "The number of the workload's attempt, starting at 1. Each rerun is a new attempt." }
         createdAt: { type: string, format: date-time, description: When the workload was created. }
+        beganAt: { type: string, format: date-time, description: "When the attempt started, or until then, when it was requested. A retry and the approval of a start gate both count as a start. The UI dates and sorts its lists by it." }
+        matchedAttempt:
+          type: object
+          description: In a list with `q`, the latest attempt that matches the search, if that is an earlier one.
+          required: [attempt]
+          properties:
+            attempt: { type: integer, description: The number of that attempt. }
+            parameters: { type: array, items: { $ref: '#/components/schemas/Parameter' }, description: "That attempt's values, under the same conditions as the workload's `parameters`." }
         startedAt: { type: string, format: date-time, description: When the attempt started. Absent until then. }
         finishedAt: { type: string, format: date-time, description: When the attempt ended. Absent until then. }
         gates: { type: array, description: The gates at which the workload is currently waiting for a decision., items: { $ref: '#/components/schemas/WaitingGate' } }
@@ -2412,7 +2433,7 @@ components:
         laterSteps: { type: array, items: { type: string }, description: "The steps that haven't run yet, and may follow." }
         exitHandlers: { type: array, items: { type: string }, description: 'The steps of the exit handler that have already run, and would run again.' }
         isIncomplete: { type: boolean, description: "True if further steps may run, because the templates couldn't be followed or Argo may repeat a whole group." }
-        warnings: { type: array, items: { type: string }, description: "What to check before the retry, as text for display: an edit of the template that it won't use, another active run of its schedule, or a later gate that lacks approvers." }
+        warnings: { type: array, items: { type: string }, description: "What to check before the retry, as text for display: an edit of the template or a new default that it won't use, another active run of its schedule, or a later gate that lacks approvers." }
         approval:
           type: object
           description: Present if the retry would wait at a start gate.
@@ -2420,6 +2441,18 @@ components:
           properties:
             terms: { $ref: '#/components/schemas/GateTerms' }
             problems: { type: array, items: { type: string }, description: "Why the gate might never get its approvals, for example because the caller is its only approver." }
+        newerRuns: { type: array, items: { $ref: '#/components/schemas/NewerRun' }, description: "The newest three runs of the same template that began after the run's values first started, whoever started them. Only in a connected namespace." }
+        newerRunsIncomplete: { type: boolean, description: 'True if `newerRuns` may lack a newer run.' }
+        newerRunsGap: { $ref: '#/components/schemas/NewerRunsGap' }
+    RunAgainPreview:
+      type: object
+      description: What to check before a workload runs again with the same values.
+      required: [approverProblems]
+      properties:
+        approverProblems: { type: array, items: { type: string }, description: "Why the run's gates might never get their approvals, for example because its only approver chose its values." }
+        newerRuns: { type: array, items: { $ref: '#/components/schemas/NewerRun' }, description: "The newest three runs of the same template that began after the run's values first started, whoever started them. Only in a connected namespace." }
+        newerRunsIncomplete: { type: boolean, description: 'True if `newerRuns` may lack a newer run.' }
+        newerRunsGap: { $ref: '#/components/schemas/NewerRunsGap' }
     RunAgainRequest:
       type: object
       additionalProperties: false
@@ -2600,18 +2633,23 @@ components:
         values: { type: array, items: { type: string }, description: 'Its known values, with secrets masked. A loop can have one for each item.' }
         moreValues: { type: integer, description: How many further values `values` leaves out. }
         isOpen: { type: boolean, description: "True if it also gets a value that isn't known yet, such as an answer or the output of a later step." }
+    NewerRunsGap:
+      type: string
+      description: "Why a newer run may be missing. Only present with `newerRunsIncomplete`. `History`: the archive may have lost runs, for example in a restore. `OutsideRuns`: the backend hasn't recorded all runs that started outside Backstage, for example because `showAllRuns` is off. `Limit`: there are more runs than the backend searches or lists."
+      enum: [History, OutsideRuns, Limit]
     NewerRun:
       type: object
-      description: A newer run of the same pipeline that passed a gate, or waits at it too. It is only named if the caller may read it.
+      description: A newer run of the same pipeline, whose work this run could undo. It is only named if the caller may read it.
       required: [state, createdAt]
       properties:
-        state: { type: string, enum: [Waiting, Approved, Answered, Bypassed], description: The state of the gate in that run. }
+        state: { type: string, enum: [Waiting, Approved, Answered, Bypassed, Started], description: "The state of the same gate in that run. `Started`: the run has started a step, and no gate is compared. That is possible at a start gate, and in the preview of a retry or rerun." }
+        runState: { allOf: [{ $ref: '#/components/schemas/WorkloadState' }], description: The state of that run. Only present if `state` is `Started`. }
         createdAt: { type: string, format: date-time, description: When that run's Workflow was created. }
-        order: { type: string, enum: [SameSecond, Older], description: "Absent if that run is known to be newer. `SameSecond`: both runs were created in the same second, so their order is unknown. `Older`: it is older, but was run again with the same values after this run was created." }
+        order: { type: string, enum: [SameSecond, Older], description: "Absent if that run is known to be newer. `SameSecond`: both runs were created in the same second, so their order is unknown. `Older`: it is older, but was started or repeated after this run was created." }
         name: { type: string, description: 'The name of its workload, in the same namespace.' }
         uid: { type: string, description: The Kubernetes UID of its workload. }
         attempt: { type: integer, description: The number of its attempt. }
-        nodeId: { type: string, description: The Argo node ID of the gate in that run. }
+        nodeId: { type: string, description: The Argo node ID of the gate in that run. Absent if no gate is compared. }
         workflowName: { type: string, description: The name of its Argo Workflow. }
         gateTitle: { type: string, description: "Set at a retry's start gate, which stands for the gates that the run has passed: the one of those that the newer run reached." }
         differences:
@@ -2707,8 +2745,9 @@ components:
             properties:
               nodeId: { type: string, description: 'The Argo node ID of the step, which identifies it within its run.' }
               step: { type: string, description: "The step's name with the groups around it, such as `region(0:eu) / plan`." }
-        newerRuns: { type: array, items: { $ref: '#/components/schemas/NewerRun' }, description: 'Up to three newer runs that passed this gate, then up to three that wait at it, the most similar first. Only at a waiting gate of a connected namespace.' }
-        newerRunsIncomplete: { type: boolean, description: 'True if the search for newer runs was cut short, so that `newerRuns` may lack one that passed this gate with similar values.' }
+        newerRuns: { type: array, items: { $ref: '#/components/schemas/NewerRun' }, description: 'Up to three newer runs that passed this gate, then up to three that wait at it, the most similar first. A start gate also lists the newest three other runs of the template, whoever started them. Only at a waiting gate of a connected namespace.' }
+        newerRunsIncomplete: { type: boolean, description: 'True if `newerRuns` may lack a run that passed this gate with similar values, or at a start gate, any newer run of the template.' }
+        newerRunsGap: { $ref: '#/components/schemas/NewerRunsGap' }
         locks: { type: array, items: { type: string }, description: 'The mutexes and semaphores that the run holds while it waits, so that other runs may be waiting for it.' }
         artifactGC:
           type: object
@@ -3850,6 +3889,7 @@ components:
               state: { $ref: '#/components/schemas/WorkloadState' }
               standing: { $ref: '#/components/schemas/Standing' }
               createdAt: { type: string, format: date-time, description: When the run was created. }
+              beganAt: { type: string, format: date-time, description: When its latest attempt began. }
         isExcluded: { type: boolean, description: "True if the connected namespace's `excludedRuns` matches it, so only its runs that reach a gate are recorded." }
         problem: { type: string, description: "Why it can't start runs. Argo's own error can quote values, so it is masked, and replaced by a general sentence for callers without `agentworkload.artifact.read`." }
         parameters: { type: array, items: { $ref: '#/components/schemas/Parameter' }, description: "The values that its runs get, with the template's defaults, and with secrets masked. Requires `agentworkload.artifact.read`. Omitted in lists." }
@@ -3944,7 +3984,7 @@ components:
         nextRuns: { type: array, description: 'Up to five upcoming launch times. Empty while the schedule is paused, or if its timing is invalid.', items: { type: string, format: date-time } }
         lastRun:
           type: object
-          description: The schedule's most recent workload that is still in the cluster.
+          description: The schedule's workload that began last.
           required: [name, state, createdAt]
           properties:
             name: { type: string, description: "The name of the workload, in the schedule's namespace." }
@@ -3952,6 +3992,7 @@ components:
             standing: { $ref: '#/components/schemas/Standing' }
             wait: { $ref: '#/components/schemas/RunWait' }
             createdAt: { type: string, format: date-time, description: When the schedule launched the workload. }
+            beganAt: { type: string, format: date-time, description: When its latest attempt began. }
         running: { type: integer, description: The number of the schedule's workloads that haven't finished. }
         problem: { type: string, description: "Why the schedule's last run wasn't launched, or why it can't launch any." }
         refusals:
@@ -4084,7 +4125,7 @@ components:
         parametersProblem: { type: string, description: Why `parameters` is absent or lacks the defaults. }
         copy:
           type: object
-          description: "What a launch of the current template can take over from a run that was started outside Backstage. The pipeline's `problems` say whether the caller may launch it."
+          description: "What a launch of the current template can take over from a run in a connected namespace. The pipeline's `problems` say whether the caller may launch it."
           required: [parameters, omitted]
           properties:
             parameters: { type: object, additionalProperties: { type: string }, description: "The values to pass to the launch. Those that equal the template's defaults are left out, and none is masked." }
@@ -4096,9 +4137,9 @@ components:
                 required: [name, reason]
                 properties:
                   name: { type: string, description: The name of the omitted parameter. }
-                  reason: { type: string, enum: [Hidden, NotRecorded, NotListed, NotDeclared, Expression, FromSource, TooLong, ControlCharacter, Masked, NotAChoice], description: "Why the value is omitted. `Hidden` means that `parametersProblem` applies, `NotListed` that the connection doesn't let launchers set it, `Expression` that it contains `{{`, and `FromSource` that Argo read it from a ConfigMap." }
-            omittedSettings: { type: array, items: { type: string }, description: "The fields of the Workflow's spec that differ from the template and that a launch can't set, such as `entrypoint` or `arguments.artifacts.data`. Absent if they weren't recorded." }
-        copyProblem: { type: string, description: Why a run that was started outside Backstage has no `copy`. }
+                  reason: { type: string, enum: [Hidden, NotRecorded, NotListed, NotDeclared, Expression, FromSource, TooLong, ControlCharacter, Masked, NotAChoice], description: "Why the value is omitted. `Hidden` means that `parametersProblem` applies, `NotRecorded` that the run has no known value for it, `NotListed` that the connection doesn't let launchers set it, `Expression` that it contains `{{`, and `FromSource` that Argo read it from a ConfigMap." }
+            omittedSettings: { type: array, items: { type: string }, description: "The fields of the Workflow's spec that differ from the template and that a launch can't set, such as `entrypoint` or `arguments.artifacts.data`. Absent if they weren't recorded, and for a run that Backstage launched." }
+        copyProblem: { type: string, description: Why a run in a connected namespace has no `copy`. }
         outputs:
           type: object
           description: "What the Workflow produced: the outputs of its entrypoint, and its global outputs. Absent if there are none, without the permission `agentworkload.artifact.read`, and if a version up to 0.5.0 archived the attempt."

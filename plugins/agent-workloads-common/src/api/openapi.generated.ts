@@ -894,11 +894,15 @@ export interface paths {
             };
             cookie?: never;
         };
-        get?: never;
+        /**
+         * Preview a rerun
+         * @description Says what to check before the caller runs a workload again with the same values. It needs the same permission as `runAgain`, and changes nothing. The workload's `controls.refusals` says whether it can run again.
+         */
+        get: operations["previewRunAgain"];
         put?: never;
         /**
          * Run a workload again
-         * @description Starts a new attempt, with the caller as its requester. Its gates need new approvals. Repeating the same request does not start a further attempt. Returns 409 for approval requests, for runs started outside Backstage, and while the current attempt can still continue.
+         * @description Starts a new attempt, with the caller as its requester. Its gates need new approvals. Unless a value changes, those who chose the values still can't approve it. Repeating the same request does not start a further attempt. Returns 409 for approval requests, for runs started outside Backstage, and while the current attempt can still continue.
          */
         post: operations["runAgain"];
         delete?: never;
@@ -2233,7 +2237,7 @@ export interface components {
                     /** @description How many of the pipeline's unfinished runs are in this state. */
                     count: number;
                 }[];
-                /** @description Up to five finished runs, most recently launched first. */
+                /** @description Up to five finished runs, most recently started first. */
                 lastRuns: {
                     /** @description The name of the run's workload. */
                     name: string;
@@ -2248,6 +2252,11 @@ export interface components {
                      * @description When the run's workload was created.
                      */
                     createdAt: string;
+                    /**
+                     * Format: date-time
+                     * @description When its latest attempt began.
+                     */
+                    beganAt?: string;
                 }[];
             }[];
             /** @description True if the permission policy may hide runs from the caller. */
@@ -2713,6 +2722,18 @@ export interface components {
             createdAt: string;
             /**
              * Format: date-time
+             * @description When the attempt started, or until then, when it was requested. A retry and the approval of a start gate both count as a start. The UI dates and sorts its lists by it.
+             */
+            beganAt?: string;
+            /** @description In a list with `q`, the latest attempt that matches the search, if that is an earlier one. */
+            matchedAttempt?: {
+                /** @description The number of that attempt. */
+                attempt: number;
+                /** @description That attempt's values, under the same conditions as the workload's `parameters`. */
+                parameters?: components["schemas"]["Parameter"][];
+            };
+            /**
+             * Format: date-time
              * @description When the attempt started. Absent until then.
              */
             startedAt?: string;
@@ -2976,7 +2997,7 @@ export interface components {
             exitHandlers: string[];
             /** @description True if further steps may run, because the templates couldn't be followed or Argo may repeat a whole group. */
             isIncomplete?: boolean;
-            /** @description What to check before the retry, as text for display: an edit of the template that it won't use, another active run of its schedule, or a later gate that lacks approvers. */
+            /** @description What to check before the retry, as text for display: an edit of the template or a new default that it won't use, another active run of its schedule, or a later gate that lacks approvers. */
             warnings?: string[];
             /** @description Present if the retry would wait at a start gate. */
             approval?: {
@@ -2984,6 +3005,21 @@ export interface components {
                 /** @description Why the gate might never get its approvals, for example because the caller is its only approver. */
                 problems: string[];
             };
+            /** @description The newest three runs of the same template that began after the run's values first started, whoever started them. Only in a connected namespace. */
+            newerRuns?: components["schemas"]["NewerRun"][];
+            /** @description True if `newerRuns` may lack a newer run. */
+            newerRunsIncomplete?: boolean;
+            newerRunsGap?: components["schemas"]["NewerRunsGap"];
+        };
+        /** @description What to check before a workload runs again with the same values. */
+        RunAgainPreview: {
+            /** @description Why the run's gates might never get their approvals, for example because its only approver chose its values. */
+            approverProblems: string[];
+            /** @description The newest three runs of the same template that began after the run's values first started, whoever started them. Only in a connected namespace. */
+            newerRuns?: components["schemas"]["NewerRun"][];
+            /** @description True if `newerRuns` may lack a newer run. */
+            newerRunsIncomplete?: boolean;
+            newerRunsGap?: components["schemas"]["NewerRunsGap"];
         };
         /** @description A request to start a new attempt of a workload. */
         RunAgainRequest: {
@@ -3256,20 +3292,27 @@ export interface components {
             /** @description True if it also gets a value that isn't known yet, such as an answer or the output of a later step. */
             isOpen?: boolean;
         };
-        /** @description A newer run of the same pipeline that passed a gate, or waits at it too. It is only named if the caller may read it. */
+        /**
+         * @description Why a newer run may be missing. Only present with `newerRunsIncomplete`. `History`: the archive may have lost runs, for example in a restore. `OutsideRuns`: the backend hasn't recorded all runs that started outside Backstage, for example because `showAllRuns` is off. `Limit`: there are more runs than the backend searches or lists.
+         * @enum {string}
+         */
+        NewerRunsGap: "History" | "OutsideRuns" | "Limit";
+        /** @description A newer run of the same pipeline, whose work this run could undo. It is only named if the caller may read it. */
         NewerRun: {
             /**
-             * @description The state of the gate in that run.
+             * @description The state of the same gate in that run. `Started`: the run has started a step, and no gate is compared. That is possible at a start gate, and in the preview of a retry or rerun.
              * @enum {string}
              */
-            state: "Waiting" | "Approved" | "Answered" | "Bypassed";
+            state: "Waiting" | "Approved" | "Answered" | "Bypassed" | "Started";
+            /** @description The state of that run. Only present if `state` is `Started`. */
+            runState?: components["schemas"]["WorkloadState"];
             /**
              * Format: date-time
              * @description When that run's Workflow was created.
              */
             createdAt: string;
             /**
-             * @description Absent if that run is known to be newer. `SameSecond`: both runs were created in the same second, so their order is unknown. `Older`: it is older, but was run again with the same values after this run was created.
+             * @description Absent if that run is known to be newer. `SameSecond`: both runs were created in the same second, so their order is unknown. `Older`: it is older, but was started or repeated after this run was created.
              * @enum {string}
              */
             order?: "SameSecond" | "Older";
@@ -3279,7 +3322,7 @@ export interface components {
             uid?: string;
             /** @description The number of its attempt. */
             attempt?: number;
-            /** @description The Argo node ID of the gate in that run. */
+            /** @description The Argo node ID of the gate in that run. Absent if no gate is compared. */
             nodeId?: string;
             /** @description The name of its Argo Workflow. */
             workflowName?: string;
@@ -3386,10 +3429,11 @@ export interface components {
                 /** @description The step's name with the groups around it, such as `region(0:eu) / plan`. */
                 step: string;
             }[];
-            /** @description Up to three newer runs that passed this gate, then up to three that wait at it, the most similar first. Only at a waiting gate of a connected namespace. */
+            /** @description Up to three newer runs that passed this gate, then up to three that wait at it, the most similar first. A start gate also lists the newest three other runs of the template, whoever started them. Only at a waiting gate of a connected namespace. */
             newerRuns?: components["schemas"]["NewerRun"][];
-            /** @description True if the search for newer runs was cut short, so that `newerRuns` may lack one that passed this gate with similar values. */
+            /** @description True if `newerRuns` may lack a run that passed this gate with similar values, or at a start gate, any newer run of the template. */
             newerRunsIncomplete?: boolean;
+            newerRunsGap?: components["schemas"]["NewerRunsGap"];
             /** @description The mutexes and semaphores that the run holds while it waits, so that other runs may be waiting for it. */
             locks?: string[];
             /** @description Set at a waiting gate if Argo will delete files that it shows. The signed record then has only their digests. */
@@ -4975,6 +5019,11 @@ export interface components {
                  * @description When the run was created.
                  */
                 createdAt: string;
+                /**
+                 * Format: date-time
+                 * @description When its latest attempt began.
+                 */
+                beganAt?: string;
             }[];
             /** @description True if the connected namespace's `excludedRuns` matches it, so only its runs that reach a gate are recorded. */
             isExcluded?: boolean;
@@ -5095,7 +5144,7 @@ export interface components {
             timing: components["schemas"]["ScheduleTiming"];
             /** @description Up to five upcoming launch times. Empty while the schedule is paused, or if its timing is invalid. */
             nextRuns: string[];
-            /** @description The schedule's most recent workload that is still in the cluster. */
+            /** @description The schedule's workload that began last. */
             lastRun?: {
                 /** @description The name of the workload, in the schedule's namespace. */
                 name: string;
@@ -5107,6 +5156,11 @@ export interface components {
                  * @description When the schedule launched the workload.
                  */
                 createdAt: string;
+                /**
+                 * Format: date-time
+                 * @description When its latest attempt began.
+                 */
+                beganAt?: string;
             };
             /** @description The number of the schedule's workloads that haven't finished. */
             running: number;
@@ -5298,7 +5352,7 @@ export interface components {
             parameters?: components["schemas"]["Parameter"][];
             /** @description Why `parameters` is absent or lacks the defaults. */
             parametersProblem?: string;
-            /** @description What a launch of the current template can take over from a run that was started outside Backstage. The pipeline's `problems` say whether the caller may launch it. */
+            /** @description What a launch of the current template can take over from a run in a connected namespace. The pipeline's `problems` say whether the caller may launch it. */
             copy?: {
                 /** @description The values to pass to the launch. Those that equal the template's defaults are left out, and none is masked. */
                 parameters: {
@@ -5309,15 +5363,15 @@ export interface components {
                     /** @description The name of the omitted parameter. */
                     name: string;
                     /**
-                     * @description Why the value is omitted. `Hidden` means that `parametersProblem` applies, `NotListed` that the connection doesn't let launchers set it, `Expression` that it contains `{{`, and `FromSource` that Argo read it from a ConfigMap.
+                     * @description Why the value is omitted. `Hidden` means that `parametersProblem` applies, `NotRecorded` that the run has no known value for it, `NotListed` that the connection doesn't let launchers set it, `Expression` that it contains `{{`, and `FromSource` that Argo read it from a ConfigMap.
                      * @enum {string}
                      */
                     reason: "Hidden" | "NotRecorded" | "NotListed" | "NotDeclared" | "Expression" | "FromSource" | "TooLong" | "ControlCharacter" | "Masked" | "NotAChoice";
                 }[];
-                /** @description The fields of the Workflow's spec that differ from the template and that a launch can't set, such as `entrypoint` or `arguments.artifacts.data`. Absent if they weren't recorded. */
+                /** @description The fields of the Workflow's spec that differ from the template and that a launch can't set, such as `entrypoint` or `arguments.artifacts.data`. Absent if they weren't recorded, and for a run that Backstage launched. */
                 omittedSettings?: string[];
             };
-            /** @description Why a run that was started outside Backstage has no `copy`. */
+            /** @description Why a run in a connected namespace has no `copy`. */
             copyProblem?: string;
             /** @description What the Workflow produced: the outputs of its entrypoint, and its global outputs. Absent if there are none, without the permission `agentworkload.artifact.read`, and if a version up to 0.5.0 archived the attempt. */
             outputs?: {
@@ -6589,6 +6643,10 @@ export interface operations {
                 createdSince?: string;
                 /** @description Returns only workloads created at or before this time. */
                 createdUntil?: string;
+                /** @description Returns only workloads whose `beganAt` is at or after this time. */
+                beganSince?: string;
+                /** @description Returns only workloads whose `beganAt` is at or before this time. */
+                beganUntil?: string;
                 /** @description Returns only workloads that have finished since this time. */
                 finishedSince?: string;
                 /** @description If true, returns only workloads whose latest attempt the caller started, or that the caller or one of their groups owns. */
@@ -6597,12 +6655,12 @@ export interface operations {
                 startedByMe?: boolean;
                 /** @description If true, returns only workloads with a waiting gate that the caller can decide. If false, only those with a waiting gate that the caller can't decide. */
                 waitingForMe?: boolean;
-                /** @description Returns only workloads that match every word: their name, objective or pipeline contains it, or they have an Argo Workflow or a pod with this name. The eighth word and all after it count as one phrase. In `name=value` and `name: value`, only the value counts. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked. */
+                /** @description Returns only workloads of which one attempt matches every word: their name, objective or pipeline contains it, or they have an Argo Workflow or a pod with this name. The eighth word and all after it count as one phrase. In `name=value` and `name: value`, only the value counts. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked. */
                 q?: string;
                 /** @description If true, the workloads of connected namespaces have their `parameters`. */
                 withParameters?: boolean;
-                /** @description The field to sort by. A leading `-` sorts in descending order. */
-                sort?: "created" | "-created" | "name" | "-name" | "owner" | "-owner" | "pipeline" | "-pipeline" | "state" | "-state" | "deadline" | "-deadline";
+                /** @description The field to sort by. A leading `-` sorts in descending order. With `-began`, the workload whose latest attempt began last comes first. */
+                sort?: "created" | "-created" | "began" | "-began" | "name" | "-name" | "owner" | "-owner" | "pipeline" | "-pipeline" | "state" | "-state" | "deadline" | "-deadline";
                 /** @description The `nextCursor` of the previous page. Omit it to get the first page. */
                 cursor?: string;
                 /** @description The maximum number of items on a page. */
@@ -6845,6 +6903,37 @@ export interface operations {
         requestBody?: never;
         responses: {
             200: components["responses"]["Requested"];
+            default: components["responses"]["Error"];
+        };
+    };
+    previewRunAgain: {
+        parameters: {
+            query?: {
+                /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
+                uid?: string;
+            };
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description The Kubernetes resource name of the workload. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description What to check before the rerun. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RunAgainPreview"];
+                };
+            };
             default: components["responses"]["Error"];
         };
     };

@@ -168,8 +168,8 @@ export class AuthorizedStops {
           stopRequest?.by === stop.by && stopRequest.at === stop.at,
       )
       .filter(({ resource }) => caller.readable.includes(resource))
-      .map(live => ({ key: live.createdAt, id: live.uid, live }));
-    const found = paginateRows(rows, { ...page, sort: '-created' });
+      .map(live => ({ key: live.beganAt, id: live.uid, live }));
+    const found = paginateRows(rows, { ...page, sort: '-began' });
     const getTitle = liveWorkloads.getPipelineTitle.bind(liveWorkloads);
     const context = { caller, now: clock.now(), getTitle };
     const items = found.items.map(row => toWorkloadSummary(row.live, context));

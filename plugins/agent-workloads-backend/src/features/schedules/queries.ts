@@ -227,7 +227,8 @@ function indexRunsBySchedule(
   return ({ resource }) =>
     (bySchedule.get(toResourceRef(resource)) ?? []).sort(
       (a, b) =>
+        b.beganAt.localeCompare(a.beganAt) ||
         (getScheduledTime(resource.name, b.stored) ?? 0) -
-        (getScheduledTime(resource.name, a.stored) ?? 0),
+          (getScheduledTime(resource.name, a.stored) ?? 0),
     );
 }

@@ -112,6 +112,7 @@ export function toScheduleSummary(
         ...(last.standing && { standing: last.standing }),
         ...(last.wait && { wait: last.wait }),
         createdAt: last.createdAt,
+        beganAt: last.beganAt,
       },
     }),
     running: runs.filter(({ stored }) => isRunning(stored)).length,
@@ -120,12 +121,17 @@ export function toScheduleSummary(
   };
 }
 
-/** The names of a schedule's runs sort by time. For the same run, the cluster is more up to date. */
+/** The run whose attempt began last, or within a second, the one that was due last. For the same run, the cluster is more up to date. */
 function chooseLastRun(
   live: LiveWorkload | undefined,
   archived: RunResult | undefined,
 ): ScheduleView['lastRun'] {
-  return live && live.resource.name >= (archived?.name ?? '')
+  const isLiveLast =
+    live &&
+    (!archived ||
+      live.uid === archived.uid ||
+      live.beganAt + live.resource.name >= archived.beganAt + archived.name);
+  return isLiveLast
     ? { ...live, name: live.resource.name, wait: summarizeRunWait(live) }
     : archived;
 }

@@ -33,10 +33,13 @@ export async function findLatestRuns(
   { queries, places, limit }: EntityScope & { limit: number },
   view: ViewContext,
 ): Promise<FoundRun[]> {
+  const sort = '-began' as const;
   const inPlaces =
     places.length > 0 ? [{ only: createPlaceFilter(places) }] : [];
   const live = [...queries, ...inPlaces]
-    .flatMap(scope => LIVE_QUERIES.map(each => ({ ...scope, ...each, limit })))
+    .flatMap(scope =>
+      LIVE_QUERIES.map(each => ({ ...scope, ...each, sort, limit })),
+    )
     .flatMap(query => {
       const page = queryLiveWorkloads(liveWorkloads.list, query, view);
       return page.items.map(snapshot => ({
@@ -50,7 +53,10 @@ export async function findLatestRuns(
       .filter(scope => live.length === 0 || scope.target || scope.kubernetesId)
       .map(scope =>
         history.list(
-          buildArchiveQuery({ ...scope, limit, maxTotal: 0 }, view.caller),
+          buildArchiveQuery(
+            { ...scope, sort, limit, maxTotal: 0 },
+            view.caller,
+          ),
         ),
       ),
   );
@@ -74,7 +80,7 @@ export async function findLatestRuns(
     .sort(
       (a, b) =>
         getRank(b) - getRank(a) ||
-        b.snapshot.createdAt.localeCompare(a.snapshot.createdAt),
+        b.snapshot.beganAt.localeCompare(a.snapshot.beganAt),
     )
     .slice(0, limit);
 }

@@ -22,7 +22,7 @@ export async function listArchivedInPlaces(
       .slice(start, start + PLACES_PER_QUERY)
       .flatMap(place => buildArchiveQuery(place, caller).filter ?? []);
     newest = [...newest, ...(await history.listLastResults(filters, limit))]
-      .sort((a, b) => b.createdAt.localeCompare(a.createdAt))
+      .sort((a, b) => b.beganAt.localeCompare(a.beganAt))
       .slice(0, limit);
   }
   const records = await Promise.all(newest.map(run => history.findByName(run)));

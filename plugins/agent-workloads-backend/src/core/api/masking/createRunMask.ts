@@ -34,7 +34,7 @@ export async function getAttemptMask(
   attempt: AttemptSnapshot,
 ): Promise<TextMask> {
   const secrets = await services.getSecrets(attempt.resource);
-  return isConnected(services, attempt)
+  return isConnectedAttempt(services, attempt)
     ? createRunMask(secrets, listValues(attempt))
     : createTextMask(secrets);
 }
@@ -45,7 +45,7 @@ export async function getLogMask(
   attempt: AttemptSnapshot,
 ): Promise<LogMask> {
   const secrets = await services.getSecrets(attempt.resource);
-  return isConnected(services, attempt)
+  return isConnectedAttempt(services, attempt)
     ? createRunLogMask(secrets, listValues(attempt))
     : new LogMask(secrets);
 }
@@ -62,7 +62,7 @@ export function isOutsideEnvironment(
   );
 }
 
-function isConnected(
+export function isConnectedAttempt(
   { clusters }: SecretSource,
   { kind, resource }: AttemptSnapshot,
 ): boolean {

@@ -44,6 +44,8 @@ export function parseListQuery(
     ...query,
     createdSince: toTimestamp(query.createdSince),
     createdUntil: toTimestamp(query.createdUntil),
+    beganSince: toTimestamp(query.beganSince),
+    beganUntil: toTimestamp(query.beganUntil),
     finishedSince: toTimestamp(query.finishedSince),
   };
 }

@@ -11,7 +11,7 @@ import { onExternalRunChange } from '../../kube/onExternalRunChange';
 /** Below this many changes, the delay in a list request is not noticeable. */
 const PREFETCH_THRESHOLD = 100;
 
-const newestFirst = createRowComparator('-created');
+const descending = createRowComparator('-began');
 
 /** Workloads in the same state, for which any given user has the same permissions. */
 export interface WorkloadGroup<T> {
@@ -19,6 +19,7 @@ export interface WorkloadGroup<T> {
   rows: Set<WorkloadIndexRow<T>>;
 }
 
+/** Its key is when the workload's current attempt began. */
 export interface WorkloadIndexRow<T> extends SortedRow {
   source: T;
   group: WorkloadGroup<T>;
@@ -40,6 +41,7 @@ export class WorkloadIndex<T extends WorkloadSnapshot> {
   readonly #rows = new Map<string, WorkloadIndexRow<T>>();
   readonly #groups = new Map<string, WorkloadGroup<T>>();
   #newestFirst: ReadonlyArray<WorkloadIndexRow<T>> = [];
+  #lastCreatedFirst: ReadonlyArray<WorkloadIndexRow<T>> = [];
   #nextClosingTime = Infinity;
   #prefetching: Promise<void> | undefined;
 
@@ -77,7 +79,10 @@ export class WorkloadIndex<T extends WorkloadSnapshot> {
   }
 
   read(now: Date): {
+    /** By their current attempts. */
     newestFirst: ReadonlyArray<WorkloadIndexRow<T>>;
+    /** The API's default order. */
+    lastCreatedFirst: ReadonlyArray<WorkloadIndexRow<T>>;
     groups: Iterable<WorkloadGroup<T>>;
   } {
     this.#applyChanges(now);
@@ -91,7 +96,11 @@ export class WorkloadIndex<T extends WorkloadSnapshot> {
             row.closesAtMs,
           );
     }
-    return { newestFirst: this.#newestFirst, groups: this.#groups.values() };
+    return {
+      newestFirst: this.#newestFirst,
+      lastCreatedFirst: this.#lastCreatedFirst,
+      groups: this.#groups.values(),
+    };
   }
 
   #applyChanges(now: Date): void {
@@ -100,11 +109,12 @@ export class WorkloadIndex<T extends WorkloadSnapshot> {
     for (const [key, ref] of this.#changed) {
       const snapshot = this.#find(ref);
       const row = this.#rows.get(key);
-      // An outside run that was recorded after its end moves when its status arrives.
+      // A row moves with each attempt, and when the status of an outside run that was recorded after its end arrives.
       if (
         row &&
         snapshot?.uid === row.source.uid &&
-        snapshot.createdAt === row.key
+        snapshot.createdAt === row.source.createdAt &&
+        snapshot.beganAt === row.key
       ) {
         row.source = snapshot;
         this.#assignGroup(row, now);
@@ -119,7 +129,7 @@ export class WorkloadIndex<T extends WorkloadSnapshot> {
         const group = { key: '', rows: new Set<WorkloadIndexRow<T>>() };
         const id = `${key}/${snapshot.uid}`;
         const added = {
-          key: snapshot.createdAt,
+          key: snapshot.beganAt,
           id,
           source: snapshot,
           group,
@@ -132,10 +142,16 @@ export class WorkloadIndex<T extends WorkloadSnapshot> {
     }
     this.#changed.clear();
     this.#unread.clear();
-    if (removedRows.size + addedRows.length > 0)
-      this.#newestFirst = addedRows
-        .concat(this.#newestFirst.filter(row => !removedRows.has(row)))
-        .sort(newestFirst);
+    if (removedRows.size + addedRows.length === 0) return;
+    const update = (rows: ReadonlyArray<WorkloadIndexRow<T>>) =>
+      addedRows.concat(rows.filter(row => !removedRows.has(row)));
+    this.#newestFirst = update(this.#newestFirst).sort(descending);
+    this.#lastCreatedFirst = update(this.#lastCreatedFirst).sort((a, b) =>
+      descending(
+        { key: a.source.createdAt, id: a.id },
+        { key: b.source.createdAt, id: b.id },
+      ),
+    );
   }
 
   #assignGroup(row: WorkloadIndexRow<T>, now: Date): void {

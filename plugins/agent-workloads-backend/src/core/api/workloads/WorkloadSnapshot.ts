@@ -6,9 +6,10 @@ import type {
   WorkloadGate,
   WorkloadState,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { getAttemptBeginning } from '../../domain/workload/getAttemptBeginning';
 import { computeStanding } from '../../domain/workload/standing';
 import type { WorkloadSeals } from '../../domain/workload/seals/WorkloadSeals';
-import type { AttemptRecord } from '../../storage/history/History';
+import type { AttemptKey, AttemptRecord } from '../../storage/history/History';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import type { WorkloadResource } from '../permissions/resource';
 import type { Workflow } from '../../domain/argo/types';
@@ -28,6 +29,8 @@ export interface WorkloadSnapshot {
   uid: string;
   kind: RunKind;
   createdAt: string;
+  /** When the current attempt began. Lists date and sort by it. */
+  beganAt: string;
   attempt: number;
   spec: AgentWorkloadSpec;
   status: AgentWorkloadStatus;
@@ -74,6 +77,14 @@ export function hasEndedSince(
   return status.finishedAt !== undefined && status.finishedAt >= since;
 }
 
+export function toAttemptKey({
+  clusterUid,
+  uid,
+  attempt,
+}: WorkloadSnapshot): AttemptKey {
+  return { clusterUid, workloadUid: uid, attempt };
+}
+
 export function toArchivedSnapshot(
   record: AttemptRecord,
   seals: WorkloadSeals,
@@ -91,6 +102,7 @@ export function toArchivedSnapshot(
     uid: record.workloadUid,
     kind: getArchivedKind(record),
     createdAt: record.createdAt,
+    beganAt: getAttemptBeginning(record),
     attempt,
     spec: record.spec,
     status,

@@ -10,6 +10,7 @@ import type {
   HistoryColumn,
   HistoryFilter,
   HistoryQuery,
+  HistorySearch,
 } from '../../storage/history/History';
 import type { AllowedWorkloads } from '../permissions/WorkloadPermissions';
 import type { Caller } from './CallerResolver';
@@ -48,6 +49,8 @@ export function buildArchiveQuery(
       : []),
     ...(query.createdSince ? [{ createdSince: query.createdSince }] : []),
     ...(query.createdUntil ? [{ createdUntil: query.createdUntil }] : []),
+    ...(query.beganSince ? [{ beganSince: query.beganSince }] : []),
+    ...(query.beganUntil ? [{ beganUntil: query.beganUntil }] : []),
     ...(query.finishedSince ? [{ finishedSince: query.finishedSince }] : []),
     ...(query.mine ? [buildOwnershipFilter(caller)] : []),
     ...(query.startedByMe && !caller.person ? [{ anyOf: [] }] : []),
@@ -55,12 +58,9 @@ export function buildArchiveQuery(
     ...(query.waitingForMe === undefined ? [] : [{ anyOf: [] }]),
     ...(caller.readable.filter ? [caller.readable.filter] : []),
   ];
-  const withValues = caller.values
-    ? caller.values.filter ?? { allOf: [] }
-    : { anyOf: [] };
   return {
     filter: { allOf },
-    ...(query.q && { search: { ...parseSearch(query.q), withValues } }),
+    ...(query.q && { search: buildArchiveSearch(query.q, caller.values) }),
     kubernetesId: query.kubernetesId,
     cronWorkflow: query.cronWorkflow,
     isGateless: query.gateless,
@@ -73,6 +73,15 @@ export function buildArchiveQuery(
     limit: query.limit ?? DEFAULT_LIMIT,
     maxTotal: query.maxTotal,
   };
+}
+
+/** Searches the values of only those attempts that `values` allows. */
+export function buildArchiveSearch(
+  text: string,
+  values: AllowedWorkloads | undefined,
+): HistorySearch {
+  const withValues = values ? values.filter ?? { allOf: [] } : { anyOf: [] };
+  return { ...parseSearch(text), withValues };
 }
 
 /** The archive has only ended attempts. */

@@ -121,15 +121,16 @@ export function mergeLastRuns(
   return [...ended, ...deleted]
     .sort(
       (a, b) =>
-        b.createdAt.localeCompare(a.createdAt) || b.name.localeCompare(a.name),
+        b.beganAt.localeCompare(a.beganAt) || b.name.localeCompare(a.name),
     )
     .slice(0, LAST_RUNS)
-    .map(({ name, uid, state, standing, target, createdAt }) => ({
+    .map(({ name, uid, state, standing, target, createdAt, beganAt }) => ({
       name,
       uid,
       state,
       standing,
       target,
       createdAt,
+      beganAt,
     }));
 }

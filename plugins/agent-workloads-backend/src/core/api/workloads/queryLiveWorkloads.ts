@@ -41,7 +41,7 @@ export const DEFAULT_SORT = '-created';
 
 /**
  * Returns one page of matching workloads in a stable order, and counts over all that the caller may
- * read. Checks permissions once per group, and in the default order reads only the page's rows.
+ * read. Checks permissions once per group, and with the newest first reads only the page's rows.
  */
 export function queryLiveWorkloads(
   live: Pick<WorkloadIndex<WorkloadSnapshot>, 'read'>,
@@ -58,7 +58,7 @@ export function queryLiveWorkloads(
   cronRuns?: Map<string, CronRuns>;
 } {
   const { sort = DEFAULT_SORT } = query;
-  const { newestFirst, groups } = live.read(context.now);
+  const { newestFirst, lastCreatedFirst, groups } = live.read(context.now);
   const since = oneDayBefore(context.now);
   const counts = {
     waitingForMe: 0,
@@ -102,26 +102,23 @@ export function queryLiveWorkloads(
   }
   function* found() {
     const listed = new Set<string | undefined>();
-    for (const row of newestFirst) {
+    for (const row of sort.endsWith('created')
+      ? lastCreatedFirst
+      : newestFirst) {
       const key = getFoldKey(row, query);
       if (!matchingGroups.has(row.group) || listed.has(key) || !matches(row))
         continue;
       if (key) listed.add(key);
-      yield row;
+      const { source, id, cronKey } = row;
+      yield { source, id, cronKey, key: getSortKey(source, sort) };
     }
   }
-  const page =
-    sort === DEFAULT_SORT
-      ? paginateRows(found(), { ...query, sort, total })
-      : paginateRows(
-          Array.from(found(), ({ source, id, cronKey }) => ({
-            source,
-            cronKey,
-            id,
-            key: getSortKey(source, sort),
-          })),
-          { ...query, sort },
-        );
+  const isSorted = sort === '-created' || sort === '-began';
+  const page = paginateRows(found(), {
+    ...query,
+    sort,
+    ...(isSorted && { total }),
+  });
   const items = page.items.map(({ source }) => source);
   const isOnPage = ({ id }: BatchCount) =>
     items.some(({ batch }) => batch === id);
@@ -196,10 +193,14 @@ function matchesOptional<T>(value: T | undefined, actual: T): boolean {
 /** Builds the query's filters on fields that differ within a group. */
 function buildRowFilters(query: LiveQuery, context: ViewContext): Filter[] {
   const { pipeline, schedule, createdSince, createdUntil } = query;
+  const { beganSince, beganUntil } = query;
   const { finishedSince, kubernetesId, cronWorkflow, gateless, q } = query;
   const me = context.caller.person?.userEntityRef;
   const target =
     query.target && (normalizeTargetRef(query.target) ?? query.target);
+  const terms = parseSearch(q ?? '').terms.map(term =>
+    createSearchFilter(term, context),
+  );
   const filters: Array<Filter | '' | false | undefined> = [
     query.only,
     pipeline &&
@@ -221,10 +222,13 @@ function buildRowFilters(query: LiveQuery, context: ViewContext): Filter[] {
             recordedKubernetesId === kubernetesId),
     createdSince && (({ createdAt }) => createdAt >= createdSince),
     createdUntil && (({ createdAt }) => createdAt <= createdUntil),
+    beganSince && (({ beganAt }) => beganAt >= beganSince),
+    beganUntil && (({ beganAt }) => beganAt <= beganUntil),
     finishedSince && (snapshot => hasEndedSince(snapshot, finishedSince)),
-    ...parseSearch(q ?? '').terms.map(term =>
-      createSearchFilter(term, context),
-    ),
+    q &&
+      (snapshot =>
+        context.earlierMatches?.has(snapshot.uid) ||
+        terms.every(matches => matches(snapshot))),
   ];
   return filters.flatMap(filter => filter || []);
 }
@@ -274,6 +278,8 @@ function isMine(
 
 function getSortKey(snapshot: WorkloadSnapshot, sort: string): string {
   switch (sort.replace('-', '')) {
+    case 'began':
+      return snapshot.beganAt;
     case 'name':
       return snapshot.resource.name;
     case 'owner':

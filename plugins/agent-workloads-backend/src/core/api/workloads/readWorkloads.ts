@@ -32,6 +32,11 @@ import {
 } from './CallerResolver';
 import { collectFilterValues } from './collectFilterValues';
 import { describeEndedWorkflow } from './describeEndedWorkflow';
+import {
+  type EarlierMatches,
+  findEarlierMatches,
+  showEarlierMatches,
+} from './earlierMatches';
 import { findUsualDuration } from './findUsualDuration';
 import type { LaunchedWorkload } from './launchWorkload';
 import { listRowValues } from './listRowValues';
@@ -87,16 +92,24 @@ export async function listWorkloads(
   const caller = await callers.resolve(context.credentials, VALUE_PERMISSIONS);
   const view = buildViewContext(context, caller);
   audience.add(caller);
+  const findMatches = (rows: readonly WorkloadSnapshot[]) =>
+    query.q
+      ? findEarlierMatches(context, rows, query.q, caller.values)
+      : new Map<string, number>();
   const toItems = async (
     rows: WorkloadSnapshot[],
+    matches: EarlierMatches,
     records?: AttemptRecord[],
   ) => {
-    const values = query.withParameters
-      ? await listRowValues(context, rows, caller.values, records)
-      : [];
+    const permitted = query.withParameters ? caller.values : undefined;
+    const [values, matched] = await Promise.all([
+      permitted ? listRowValues(context, rows, permitted, records) : [],
+      showEarlierMatches(context, rows, matches, permitted),
+    ]);
     return rows.map((snapshot, index) => ({
       ...toWorkloadSummary(snapshot, view),
       ...values[index],
+      ...(matched[index] && { matchedAttempt: matched[index] }),
     }));
   };
   if (!query.archived) {
@@ -105,12 +118,15 @@ export async function listWorkloads(
         liveWorkloads.list.read(view.now).groups,
         caller.values,
       );
+    const earlierMatches = await findMatches(
+      query.q ? listReadableReruns(liveWorkloads, view) : [],
+    );
     const { cronRuns, ...page } = queryLiveWorkloads(
       liveWorkloads.list,
       query,
-      view,
+      { ...view, earlierMatches },
     );
-    const items = (await toItems(page.items)).map(item =>
+    const items = (await toItems(page.items, earlierMatches)).map(item =>
       cronRuns?.has(item.uid)
         ? { ...item, cronRuns: cronRuns.get(item.uid) }
         : item,
@@ -126,14 +142,27 @@ export async function listWorkloads(
       buildArchiveQuery({ shown: ['Failed'], finishedSince }, caller),
     ),
   ]);
+  const rows = page.items.map(record =>
+    liveWorkloads.getArchivedSnapshot(record),
+  );
   return {
     ...page,
-    items: await toItems(
-      page.items.map(record => liveWorkloads.getArchivedSnapshot(record)),
-      page.items,
-    ),
+    items: await toItems(rows, await findMatches(rows), page.items),
     counts: { ...counts, failures24h: failures.total },
   };
+}
+
+function listReadableReruns(
+  { list }: LiveWorkloads,
+  { caller, now }: ViewContext,
+): WorkloadSnapshot[] {
+  return list
+    .read(now)
+    .newestFirst.flatMap(({ source }) =>
+      source.attempt > 1 && caller.readable.includes(source.resource)
+        ? source
+        : [],
+    );
 }
 
 /** The values by which the caller can filter lists. */

@@ -10,7 +10,7 @@ import type { Clusters } from '../../kube/Clusters';
 import type { TextMask } from '../masking/maskValues';
 import type { AttemptSnapshot } from './AttemptReader';
 
-/** What a launch can take over from an outside run. `mask` is undefined if the caller may not see the values. */
+/** What a launch can take over from a run in a connected namespace. `mask` is undefined if the caller may not see the values. */
 export function showRunCopy(
   clusters: Clusters,
   { resource: { cluster, namespace }, submission, values }: AttemptSnapshot,
@@ -27,7 +27,12 @@ export function showRunCopy(
     };
   if (!store || !connection)
     return { copyProblem: `The namespace ${namespace} isn't connected` };
-  const { spec, parameters } = values();
+  const { spec, parameters: recorded } = values();
+  const chosen = Object.entries(spec.orchestration.parameters ?? {}).map(
+    ([name, value]) => ({ name, value }),
+  );
+  // Before its start, and in old rows, only the values that somebody chose are known.
+  const parameters = recorded ?? (chosen.length > 0 ? chosen : undefined);
   const ref = spec.orchestration.workflowTemplateRef;
   if (!isListedTemplate(connection, ref))
     return {

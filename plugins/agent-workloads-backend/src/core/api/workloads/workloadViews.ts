@@ -45,6 +45,8 @@ export interface ViewContext {
   }): Connection | undefined;
   findByWorkflow?: WorkflowLookup;
   getSearchValues?(snapshot: WorkloadSnapshot): string;
+  /** The UIDs of the live workloads that the search finds by an earlier attempt. */
+  earlierMatches?: Pick<ReadonlySet<string>, 'has'>;
 }
 
 /** A workload as a row of a list. */
@@ -101,6 +103,7 @@ export function toWorkloadSummary(
     blocked: redact(findBlockedMessage(status)),
     attempt: snapshot.attempt,
     createdAt: snapshot.createdAt,
+    beganAt: snapshot.beganAt,
     startedAt: status.startedAt,
     finishedAt: status.finishedAt,
     gates: summarizeWaitingGates(snapshot, context).map(gate =>

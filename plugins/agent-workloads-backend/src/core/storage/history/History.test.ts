@@ -631,7 +631,7 @@ describe.each(databases.eachSupportedId())('DatabaseHistory on %p', id => {
         (await history.listAttemptsSince({ ...since, limit })).map(
           ({ workloadUid, attempt }) => `${workloadUid} ${attempt}`,
         );
-      return { knex, list };
+      return { knex, history, list };
     }
 
     it("lists a pipeline's attempts since a time, in the order of an index", async () => {
@@ -657,6 +657,35 @@ describe.each(databases.eachSupportedId())('DatabaseHistory on %p', id => {
           });
       await knex.migrate.latest({ directory: MIGRATIONS });
       expect(await list()).toEqual(latestFirst);
+    });
+
+    it('lists a batch by the workload that began last', async () => {
+      const { history } = await open();
+      for (const [workloadUid, hour] of [
+        ['a', 10],
+        ['b', 20],
+        ['c', 11],
+      ] as const)
+        await history.upsert(
+          aRecord({ workloadUid, batch: 'b1', startedAt: at(hour) }),
+        );
+      const query = { sort: '-began', groupBatches: true, limit: 1 } as const;
+      expect((await history.list(query)).items[0]?.workloadUid).toBe('b');
+    });
+
+    it('searches all attempts, and pages on with a cursor of the earlier order', async () => {
+      const { history } = await open();
+      await history.upsert(aRecord({ searchTitle: 'v1.4.1' }));
+      const search = { ...parseSearch('v1.4.1'), withValues: { allOf: [] } };
+      const { items } = await history.list({ search, limit: 10 });
+      expect(items.map(({ attempt }) => attempt)).toEqual([3]);
+      expect(await history.findEarlierMatches(items, search)).toEqual(
+        new Map([['w1', 1]]),
+      );
+      const { nextCursor: cursor } = await history.list({ limit: 1 });
+      await expect(
+        history.list({ sort: '-began', cursor, limit: 1 }),
+      ).resolves.toBeDefined();
     });
 
     it('follows a start that a replica of 0.7.0 records', async () => {

@@ -45,7 +45,13 @@ export function decodeCursor(
   const parts = parseJson(Buffer.from(cursor, 'base64url').toString('utf8'));
   if (Array.isArray(parts) && parts.every(isText)) {
     const [sortText, value = '', key = ''] = parts;
-    if (sortText === formatSort(sort)) return { value, key };
+    // Links to a later page of the UI's lists have a cursor from when those were sorted by creation.
+    if (
+      [sortText, sortText?.replace('created', 'began')].includes(
+        formatSort(sort),
+      )
+    )
+      return { value, key };
   }
   throw new InputError(
     'The cursor belongs to another list. Leave it out to start from the first page',

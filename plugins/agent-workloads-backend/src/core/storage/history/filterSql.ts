@@ -1,5 +1,6 @@
 import { toSearchText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
+import { BEGAN } from './attemptRow';
 import type { HistoryColumn, HistoryFilter, HistorySearch } from './records';
 import { toExternalNamePattern } from '../../domain/workload/externalRun';
 import { MIN_EPOCH_MINUTE } from '../../domain/workload/launch/scheduledNames';
@@ -46,6 +47,10 @@ export function applyFilter(
     query.where('created_at', '>=', filter.createdSince);
   else if ('createdUntil' in filter)
     query.where('created_at', '<=', filter.createdUntil);
+  else if ('beganSince' in filter)
+    query.whereRaw(`${BEGAN} >= ?`, [filter.beganSince]);
+  else if ('beganUntil' in filter)
+    query.whereRaw(`${BEGAN} <= ?`, [filter.beganUntil]);
   else if ('finishedSince' in filter)
     query.where(row =>
       row

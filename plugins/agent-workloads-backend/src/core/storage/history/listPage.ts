@@ -1,31 +1,30 @@
 import type { ShownState } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
-import { type AttemptRow, parseAttemptRow, TABLE } from './attemptRow';
+import { type AttemptRow, BEGAN, parseAttemptRow, TABLE } from './attemptRow';
 import {
   decodeCursor,
   encodeCursor,
   parseSort,
   type SortOrder,
 } from './cursor';
-import { applyFilter, applySearch } from './filterSql';
+import { applyFilter } from './filterSql';
+import { whereAnyAttemptMatches } from './matchAttempts';
 import type { HistoryPage, HistoryQuery } from './records';
 import { toStorable } from './storable';
 
 export type HistoryCount = Pick<HistoryPage, 'total' | 'totalCapped'>;
 
-export const COLUMNS = {
+/** SQL expressions to sort by, as the indexes have them. */
+export const SORT_KEYS: Record<SortOrder['column'], string> = {
   created: 'created_at',
+  began: BEGAN,
   name: 'name',
-  owner: 'owner',
+  owner: "coalesce(owner, '')",
   pipeline: 'pipeline',
   state: 'phase',
   // Ended runs have no waiting gates.
   deadline: 'created_at',
-} as const satisfies Record<SortOrder['column'], keyof AttemptRow>;
-
-/** SQL expression to sort by. A missing owner counts as an empty string. Indexes need the plain columns. */
-const sortKey = (column: SortOrder['column']) =>
-  column === 'owner' ? "coalesce(owner, '')" : COLUMNS[column];
+};
 
 export async function listPage(
   db: Knex,
@@ -37,19 +36,24 @@ export async function listPage(
   const page = matches.clone();
   if (query.groupBatches) {
     // Asked for each row, so that only the page's batches are read.
-    const firstOfBatch = matches
-      .clone()
-      .from({ other: TABLE })
+    const rowOfBatch = selectMatches(db, query, 'other')
       .whereRaw('other.batch = ??', [`${TABLE}.batch`])
-      .min('workload_uid');
+      .select('workload_uid')
+      .orderByRaw(
+        sort.column === 'began'
+          ? `${BEGAN} desc, workload_uid desc`
+          : 'workload_uid',
+      )
+      .limit(1);
     page.where(row =>
-      row.whereNull('batch').orWhere('workload_uid', '=', firstOfBatch),
+      row.whereNull('batch').orWhere('workload_uid', '=', rowOfBatch),
     );
   }
   if (from) page.whereRaw(...buildCursorCondition(sort, from));
   const direction = sort.descending ? 'desc' : 'asc';
-  const rows: AttemptRow[] = await page
-    .orderByRaw(`${sortKey(sort.column)} ${direction}`)
+  const rows: Array<AttemptRow & { sort_key: string }> = await page
+    .select('*', db.raw(`${SORT_KEYS[sort.column]} as sort_key`))
+    .orderByRaw(`${SORT_KEYS[sort.column]} ${direction}`)
     .orderBy('workload_uid', direction)
     .limit(query.limit + 1);
   const items = rows.slice(0, query.limit);
@@ -65,7 +69,7 @@ export async function listPage(
     ...(last &&
       rows.length > items.length && {
         nextCursor: encodeCursor(sort, {
-          value: last[COLUMNS[sort.column]] ?? '',
+          value: last.sort_key,
           key: last.workload_uid,
         }),
       }),
@@ -93,10 +97,11 @@ export async function countMatches(
 function selectMatches(
   db: Knex,
   query: Omit<HistoryQuery, 'limit'>,
+  alias = TABLE,
 ): Knex.QueryBuilder {
-  const matches = db<AttemptRow>(TABLE).where({ newest: true });
+  const matches = db<AttemptRow>({ [alias]: TABLE }).where({ newest: true });
   if (query.filter) applyFilter(matches, query.filter);
-  if (query.search) applySearch(matches, query.search);
+  if (query.search) whereAnyAttemptMatches(db, matches, query.search, alias);
   if (query.kubernetesId)
     matches.where({ kubernetes_id: toStorable(query.kubernetesId) });
   const { cronWorkflow, startedBy, isGateless } = query;
@@ -142,7 +147,7 @@ function buildCursorCondition(
 ): [string, string[]] {
   const operator = descending ? '<' : '>';
   return [
-    `(${sortKey(column)}, workload_uid) ${operator} (?, ?)`,
+    `(${SORT_KEYS[column]}, workload_uid) ${operator} (?, ?)`,
     [from.value, from.key],
   ];
 }

@@ -1,7 +1,7 @@
 import type { Knex } from 'knex';
-import { TABLE } from './attemptRow';
+import { BEGAN, TABLE } from './attemptRow';
 import { applyFilter } from './filterSql';
-import { COLUMNS } from './listPage';
+import { SORT_KEYS } from './listPage';
 import type { HistoryFilter, HistoryQuery, RunResult } from './records';
 
 export type ResultFilter = HistoryFilter & Pick<HistoryQuery, 'cronWorkflow'>;
@@ -21,7 +21,7 @@ export async function listLastResults(
   db: Knex,
   filters: readonly ResultFilter[],
   limit: number,
-  order: 'created' | 'name',
+  order: 'began' | 'name',
 ): Promise<RunResult[]> {
   if (filters.length === 0) return [];
   const parts = filters.map(filter => {
@@ -37,8 +37,9 @@ export async function listLastResults(
         uid: 'workload_uid',
         state: 'phase',
         createdAt: 'created_at',
+        beganAt: db.raw(BEGAN),
       })
-      .orderBy(COLUMNS[order], 'desc')
+      .orderByRaw(`${SORT_KEYS[order]} desc`)
       .orderBy('workload_uid', 'desc')
       .limit(limit);
     // SQLite allows a limit inside a union only in a subquery.

@@ -18,7 +18,7 @@ type Omitted = RunCopy['omitted'][number];
 const MAX_VALUE_LENGTH = 32_768;
 const MASK = '***';
 
-/** Sorts an outside run's values into those that a launch of today's template can take, and those that it can't. */
+/** Sorts a connected run's values into those that a launch of today's template can take, and those that it can't. */
 export function copyOutsideRun(
   run: {
     /** Undefined if they weren't recorded. */
@@ -48,11 +48,10 @@ export function copyOutsideRun(
     );
   if (!parameters || !mask) {
     // Even the reason, or that a value equals the default, would tell something about it.
-    const reason = parameters ? 'Hidden' : 'NotRecorded';
-    const names = parameters?.map(({ name }) => name) ?? [
-      ...settable.keys(),
-      ...(submission?.parameters ?? []),
-    ];
+    const reason = parameters?.length ? 'Hidden' : 'NotRecorded';
+    const names = parameters
+      ? [...parameters.map(({ name }) => name), ...settable.keys()]
+      : [...settable.keys(), ...(submission?.parameters ?? [])];
     return {
       parameters: {},
       omitted: [...new Set(names)].map(name => ({ name, reason })),
@@ -74,6 +73,10 @@ export function copyOutsideRun(
     if (reason) omitted.push({ name, reason });
     else copied.push([name, value ?? '']);
   }
+  // A new parameter may be an old one renamed, so its default isn't safe either.
+  const known = indexByName(parameters);
+  for (const name of settable.keys())
+    if (!known.has(name)) omitted.push({ name, reason: 'NotRecorded' });
   return { parameters: Object.fromEntries(copied), omitted, omittedSettings };
 }
 
