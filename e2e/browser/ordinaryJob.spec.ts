@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
+import { freshName } from './freshName';
 import { open, openTab, step, test } from './portal';
 import { choose, pick } from './templates';
 
@@ -104,4 +105,38 @@ test('a job that no rule holds starts at once, and can run again', async ({
     .getByRole('button', { name: 'Run again' })
     .click();
   await expectResult(rita, 'staging');
+});
+
+test('other values make a new row, and a rollback is listed first', async ({
+  rita,
+}) => {
+  const title = freshName('report');
+  const launch = async (month: string) => {
+    await rita.getByRole('textbox', { name: /^Month/i }).fill(month);
+    await rita.getByRole('button', { name: 'Launch', exact: true }).click();
+    await expect(step(rita, 'publish Completed')).toBeVisible();
+  };
+  const runAgain = rita.getByRole('button', { name: 'Run again' });
+  const dialog = rita.getByRole('dialog');
+  await open(rita, '/agent-workloads/launch');
+  await pick(rita, /^Pipeline/, 'Publish the sales report');
+  await rita.getByRole('textbox', { name: /^Title/ }).fill(title);
+  await launch('2026-10');
+  const first = new URL(rita.url()).pathname;
+  await runAgain.click();
+  await dialog.getByRole('link', { name: 'Launch a copy' }).click();
+  await expect(rita.getByRole('textbox', { name: /^Month/i })).toHaveValue(
+    '2026-10',
+  );
+  await launch('2026-11');
+
+  await open(rita, first);
+  await runAgain.click();
+  await dialog.getByRole('button', { name: 'Run again' }).click();
+  await expect(dialog).toBeHidden();
+  await open(rita, `/agent-workloads?q=${title}`);
+  await expect(rita.getByRole('row', { name: title })).toHaveText([
+    /Attempt 2.*month: 2026-10/,
+    /month: 2026-11/,
+  ]);
 });

@@ -13,6 +13,7 @@ import { ErrorAlert } from '../shared/components/ErrorAlert';
 import { Notice } from '../shared/components/Notice';
 import { toPipelineKey } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
+import { isJob } from '../shared/isJob';
 import { StopBanner } from '../stop/StopBanner';
 import { ApprovalSummary } from './ApprovalSummary';
 import { ComponentPicker } from './ComponentPicker';
@@ -27,7 +28,7 @@ import { getLaunchJob, type LaunchSource } from './launchJob';
 import { LaunchNotices } from './LaunchNotices';
 import type { LoadedPipelines } from './loadPipelineChoices';
 import { OmittedValues } from './OmittedValues';
-import { isPipelineOf, withoutOmittedDefaults } from './outsideRun';
+import { isPipelineOf, withoutOmittedDefaults } from './omittedParameters';
 import { PipelineSelect } from './PipelineSelect';
 import { RepeatFields } from './RepeatFields';
 import { SourceNotices } from './SourceNotices';
@@ -67,11 +68,11 @@ export const LaunchPanel = (props: {
   const pipeline = isChanged
     ? changed
     : pipelines.find(each => toPipelineKey(each) === chosen);
-  const outside = earlier?.external && earlier;
+  const copiedJob = earlier && isJob(earlier) ? earlier : undefined;
   const [usesDefaults, setUsesDefaults] = useState(false);
   const shownPipeline =
-    pipeline && outside && !usesDefaults
-      ? withoutOmittedDefaults(outside, pipeline)
+    pipeline && copiedJob && !usesDefaults
+      ? withoutOmittedDefaults(copiedJob, pipeline)
       : pipeline;
 
   const { userEntityRef: me, ownershipEntityRefs: refs } = user;
@@ -195,9 +196,9 @@ export const LaunchPanel = (props: {
         onChange={choosePipeline}
       />
       <StopBanner target={{ ...pipeline, pipeline }} />
-      {outside && pipeline && isPipelineOf(outside, pipeline) && (
+      {copiedJob && pipeline && isPipelineOf(copiedJob, pipeline) && (
         <OmittedValues
-          run={outside}
+          run={copiedJob}
           pipeline={pipeline}
           usesDefaults={usesDefaults}
           onUseDefaults={setUsesDefaults}

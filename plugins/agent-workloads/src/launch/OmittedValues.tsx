@@ -4,9 +4,9 @@ import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workl
 import { Notice } from '../shared/components/Notice';
 import { useText } from '../shared/hooks/useText';
 import type { CopiedRun } from './copyDefaults';
-import { listOmittedParameters } from './outsideRun';
+import { listOmittedParameters } from './omittedParameters';
 
-/** Says which outside run filled in the form, and what a launch can't take over from it. */
+/** Says which run of a job filled in the form, and what a launch can't take over from it. */
 export const OmittedValues = (props: {
   run: CopiedRun;
   pipeline: PipelineView;
@@ -33,8 +33,9 @@ export const OmittedValues = (props: {
       problem: run.parametersProblem ?? '',
     }),
   );
-  if (!settings) items.push(t('launch.outside.unknownSettings'));
-  else if (settings.length > 0)
+  if (run.external && !settings)
+    items.push(t('launch.outside.unknownSettings'));
+  if (settings?.length)
     items.push(t('launch.outside.settings', { names: settings.join(', ') }));
   if (items.length === 0)
     return <Notice severity="info">{t('launch.outside.all', { name })}</Notice>;

@@ -2,6 +2,7 @@ import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workl
 import { Notice } from '../shared/components/Notice';
 import { RefText } from '../shared/components/RefText';
 import { useText } from '../shared/hooks/useText';
+import { isJob } from '../shared/isJob';
 import type { LaunchSource } from './launchJob';
 
 /** What users should know about the run, schedule or batch that the form starts from. */
@@ -12,7 +13,8 @@ export const SourceNotices = (props: {
 }) => {
   const { source, pipeline, owners } = props;
   const { schedule, batch } = source;
-  const earlier = source.earlier?.external ? undefined : source.earlier;
+  const earlier =
+    source.earlier && isJob(source.earlier) ? undefined : source.earlier;
   const t = useText();
   return (
     <>

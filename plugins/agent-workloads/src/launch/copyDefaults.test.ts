@@ -1,5 +1,5 @@
 import { aPipeline, aWorkload } from '../../dev/examples';
-import { copyDefaults, splitMaskedValues } from './copyDefaults';
+import { copyDefaults } from './copyDefaults';
 
 it('keeps the defaults that have changed, and names those that a copy can’t have', () => {
   const pipeline = aPipeline({
@@ -30,23 +30,4 @@ it('keeps the defaults that have changed, and names those that a copy can’t ha
     kept: { dry_run: 'true' },
     lost: { login: 'ada:***', repo: 'web' },
   });
-});
-
-it('copies no masked value of a connected run, and doesn’t call a hidden default lost', () => {
-  const masked = { token: '***', dsn: 'password=***' };
-  const run = {
-    ...aWorkload(0),
-    connection: {},
-    spec: { orchestration: { parameters: { env: 'production', ...masked } } },
-    parameters: [{ name: 'db-password', value: '***' }],
-  };
-  expect(splitMaskedValues(run)).toEqual({
-    spec: { orchestration: { parameters: { env: 'production' } } },
-    masked,
-  });
-  const pipeline = aPipeline({
-    connected: true,
-    parameters: [{ name: 'db-password', required: false }],
-  });
-  expect(copyDefaults(run, pipeline)).toEqual({ kept: {}, lost: {} });
 });

@@ -1,5 +1,4 @@
 import {
-  type AgentWorkloadSpec,
   type AttemptView,
   ownParameters,
   type PipelineView,
@@ -18,27 +17,8 @@ export type CopiedRun = WorkloadDetail &
 const MASK = '***';
 const CUT = '[Cut here.';
 
-/** Takes the values that the backend has masked out of a connected run's spec, so that a copy asks for them again. */
-export function splitMaskedValues(run: CopiedRun): {
-  spec: CopiedRun['spec'];
-  masked: Record<string, string>;
-} {
-  const { orchestration }: Partial<AgentWorkloadSpec> = run.spec;
-  const values = Object.entries(orchestration?.parameters ?? {});
-  const masked = values.filter(([, value]) => value.includes(MASK));
-  if (!run.connection || masked.length === 0)
-    return { spec: run.spec, masked: {} };
-  const parameters = Object.fromEntries(
-    values.filter(entry => !masked.includes(entry)),
-  );
-  return {
-    spec: { ...run.spec, orchestration: { ...orchestration, parameters } },
-    masked: Object.fromEntries(masked),
-  };
-}
-
 /**
- * The defaults that a run had and its pipeline no longer has. A copy keeps them, so that a dry run stays one. Those that are
+ * The defaults that an agent's run had and its pipeline no longer has. A copy keeps them, so that a dry run stays one. Those that are
  * masked, truncated or gone can only be named.
  */
 export function copyDefaults(
@@ -52,16 +32,9 @@ export function copyDefaults(
     run.parameters?.map(({ name, value }) => [name, value]),
   );
   const changed = ownParameters(pipeline).flatMap(
-    ({ name, default: current, required }) => {
+    ({ name, default: current }) => {
       const value = values.get(name);
-      // The backend leaves out a secret default, so only it can report a change.
-      const isHidden =
-        pipeline.connected &&
-        !required &&
-        current === undefined &&
-        value?.includes(MASK);
       return value === undefined ||
-        isHidden ||
         value === current ||
         Object.hasOwn(chosen, name)
         ? []

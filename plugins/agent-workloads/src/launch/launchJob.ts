@@ -3,11 +3,8 @@ import type {
   PipelineView,
   ScheduleView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  type CopiedRun,
-  copyDefaults,
-  splitMaskedValues,
-} from './copyDefaults';
+import { isJob } from '../shared/isJob';
+import { type CopiedRun, copyDefaults } from './copyDefaults';
 import { batchToForm, getInitialForm, scheduleToForm } from './initialForm';
 import type { LaunchForm } from './launchForm';
 import { withoutDefaultRules } from './withoutDefaultRules';
@@ -41,18 +38,25 @@ export function getLaunchJob(
 ): LaunchJob {
   if (schedule) return editSchedule(schedule);
   if (batch) return copyBatch(batch, params, pipeline);
-  if (earlier && !earlier.external) return copyRun(earlier, params, pipeline);
-  // The spec of an outside run is only the backend's record of it, so a launch takes nothing from there.
-  return launch(params, earlier?.copy?.parameters);
+  if (!earlier) return { kind: 'launch', initial: getInitialForm(params) };
+  return (isJob(earlier) ? copyJob : copyRun)(earlier, params, pipeline);
 }
 
-function launch(
+/** The backend says which values a launch can take over, so none comes from the spec. */
+function copyJob(
+  run: CopiedRun,
   params: URLSearchParams,
-  values: LaunchForm['parameters'] = {},
+  pipeline: PipelineView | undefined,
 ): LaunchJob {
+  // The spec of an outside run is only the backend's record of it.
+  const stored = run.external
+    ? undefined
+    : { ...withoutDefaultRules(run.spec, pipeline), orchestration: {} };
+  const form = getInitialForm(params, stored && { spec: stored });
   return {
-    kind: 'launch',
-    initial: withValues(getInitialForm(params), values),
+    kind: 'copyRun',
+    initial: withValues(form, run.copy?.parameters ?? {}),
+    stored,
   };
 }
 
@@ -63,13 +67,12 @@ function copyRun(
 ): LaunchJob {
   const origin = { ...run, spec: withoutDefaultRules(run.spec, pipeline) };
   const { kept, lost } = copyDefaults(origin, pipeline);
-  const copied = splitMaskedValues(origin);
   return {
     kind: 'copyRun',
-    initial: withValues(getInitialForm(params, copied), kept),
+    initial: withValues(getInitialForm(params, origin), kept),
     origin,
     stored: origin.spec,
-    lost: { ...lost, ...copied.masked },
+    lost,
   };
 }
 

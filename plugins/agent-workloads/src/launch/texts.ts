@@ -88,7 +88,8 @@ export const launchMessages = {
       'It wasn’t recorded whether the Workflow had other settings, such as its own entrypoint or service account. A launch uses the template’s.',
     reason: {
       Hidden: '{{names}}: hidden. {{problem}}',
-      NotRecorded: '{{names}}: not recorded for this run.',
+      NotRecorded:
+        '{{names}}: new in the template, or not recorded for this run.',
       NotListed:
         '{{names}}: can’t be set from Backstage, so the template’s value applies instead of the run’s.',
       NotDeclared: '{{names}}: not among the template’s parameters.',

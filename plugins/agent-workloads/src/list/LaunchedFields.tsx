@@ -13,7 +13,7 @@ const getPeriod = ({ since, until }: ListFilters): Choice => {
   return since || until ? 'days' : 'any';
 };
 
-/** Filters by launch time: a recent period, or between two days. */
+/** Filters by when the latest attempt began: a recent period, or between two days. */
 export const LaunchedFields = (props: {
   filters: ListFilters;
   className: string;

@@ -14,6 +14,7 @@ import {
   updateFilters,
   clearFilters,
   countFilters,
+  DEFAULT_SORT,
   hasActiveFilters,
   type ListFilters,
   FACETS,
@@ -187,7 +188,7 @@ function Fields({ filters, onChange, onlyWaiting }: Props) {
       {!onlyWaiting && (
         <Select
           label={t('list.filter.sort')}
-          value={filters.sort ?? '-created'}
+          value={filters.sort ?? DEFAULT_SORT}
           options={SORTS.map(sort => [
             sort,
             t(`list.filter.sortOptions.${sort}`),

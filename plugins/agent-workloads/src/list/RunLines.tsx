@@ -1,7 +1,9 @@
 import type { ReactNode } from 'react';
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Link } from '@backstage/core-components';
 import { Facts } from '../shared/components/Facts';
 import { useLinks } from '../shared/hooks/useLinks';
+import { useText } from '../shared/hooks/useText';
 import { CronRuns, isFolded } from './CronRuns';
 import { RowFacts } from './RowFacts';
 import { RowLines } from './RowLines';
@@ -16,14 +18,25 @@ export const RunLines = (props: {
   note?: ReactNode;
 }) => {
   const { run, values, facts, note } = props;
+  const t = useText();
+  const links = useLinks();
+  const attempt = run.matchedAttempt?.attempt;
   const details = [
+    attempt !== undefined && (
+      <Link
+        to={links.workload(run, 'overview', { attempt })}
+        underline="always"
+      >
+        {t('list.matchedAttempt', { attempt: String(attempt) })}
+      </Link>
+    ),
     isFolded(run) && <CronRuns run={run} />,
     values && values.size > 0 && <ValueFacts values={values} />,
   ];
   return (
     <RowLines
       title={run.objective}
-      to={useLinks().workload(run)}
+      to={links.workload(run)}
       facts={<RowFacts as="span" target={run.target} items={facts} />}
       details={details.some(Boolean) && <Facts items={details} />}
       note={note}

@@ -1,6 +1,7 @@
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { DividedList } from '../shared/components/DividedList';
 import { RelativeTime } from '../shared/components/Times';
+import { getRunDate } from '../shared/getRunDate';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { findRowValues } from './findRowValues';
@@ -54,7 +55,7 @@ export const RunList = ({
               run={run}
               values={valuesByRun.get(run)}
               facts={[
-                <RelativeTime at={run.createdAt} short />,
+                <RelativeTime at={getRunDate(run)} short />,
                 formatLauncher(t, run),
                 getId(run),
               ]}

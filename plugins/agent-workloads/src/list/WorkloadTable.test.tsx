@@ -27,6 +27,29 @@ it('shows who launched a run, the value that a rule matched, and the one that te
   expect(screen.queryByRole('columnheader', { name: 'Owner' })).toBeNull();
 });
 
+it('dates a row by its latest attempt, and links to the one that a search found', async () => {
+  const beganAt = '2026-12-24T10:00:00Z';
+  const run = aWorkload(Date.now(), {
+    connection: {},
+    attempt: 2,
+    beganAt,
+    parameters: [{ name: 'version', value: '1.5.0' }],
+    matchedAttempt: {
+      attempt: 1,
+      parameters: [{ name: 'version', value: '1.4.1' }],
+    },
+  });
+  await renderPages('/', { workloads: [run] });
+  const row = await screen.findByRole('row', {
+    name: /Found in attempt 1 · version: 1.4.1/,
+  });
+  expect(within(row).getByRole('link', { name: /^Found/ })).toHaveAttribute(
+    'href',
+    expect.stringContaining(`/${run.name}?attempt=1`),
+  );
+  expect(row.querySelector(`time[datetime="${beganAt}"]`)).toBeVisible();
+});
+
 it('keeps the owner’s column once it has told rows apart', () => {
   const ownedBy = (...owners: string[]) =>
     owners.map(owner => aWorkload(Date.now(), { owner }));

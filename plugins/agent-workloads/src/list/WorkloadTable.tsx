@@ -6,10 +6,11 @@ import { EntityLink } from '../shared/components/EntityLink';
 import { Muted } from '../shared/components/Muted';
 import { ProgressBar } from '../shared/components/ProgressBar';
 import { RelativeTime, Elapsed } from '../shared/components/Times';
+import { getRunDate } from '../shared/getRunDate';
 import { useIsNarrow } from '../shared/hooks/useIsNarrow';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
-import { type ListSort, toggleSort } from './listFilters';
+import { DEFAULT_SORT, type ListSort, toggleSort } from './listFilters';
 import { RowCheckbox, type Selection } from '../shared/components/RowCheckbox';
 import { type BatchCounts, BatchStates, findBatch } from './BatchStates';
 import { isFolded } from './CronRuns';
@@ -29,7 +30,7 @@ const SORT_KEYS = {
   workload: 'name',
   state: 'state',
   owner: 'owner',
-  launched: 'created',
+  launched: 'began',
 } as const;
 
 /** One page of workloads. */
@@ -46,7 +47,7 @@ export const WorkloadTable = (props: {
   /** Without it, people can't change the order. */
   onSort?(sort: ListSort): void;
 }) => {
-  const { workloads, batches, sort = '-created', onSort, selection } = props;
+  const { workloads, batches, sort = DEFAULT_SORT, onSort, selection } = props;
   const t = useText();
   const links = useLinks();
   const hasSeveralOwners = useHasSeveralOwners(workloads);
@@ -136,9 +137,9 @@ export const WorkloadTable = (props: {
     {
       ...heading('launched'),
       width: 152,
-      render: ({ createdAt, startedAt, finishedAt, batch }) => (
+      render: ({ startedAt, finishedAt, batch, ...run }) => (
         <>
-          <RelativeTime at={createdAt} before={finishedAt} short />
+          <RelativeTime at={getRunDate(run)} before={finishedAt} short />
           {startedAt && finishedAt && !(batch && batches) && (
             <Muted as="div">
               {t('list.took', {

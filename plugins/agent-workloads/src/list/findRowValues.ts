@@ -8,15 +8,17 @@ import {
 
 /**
  * For each run that has parameters: those that a rule matched, those that the search found, and those that tell it from
- * the other runs of its pipeline. If there are none of these, the first ones.
+ * the other runs of its pipeline. If there are none of these, the first ones. If the search found an earlier attempt, they
+ * are that attempt's.
  */
 export function findRowValues(
   runs: readonly WorkloadSummary[],
   search = '',
 ): ReadonlyMap<WorkloadSummary, RowValues> {
-  const rows = runs.flatMap(run =>
-    run.parameters?.length ? { run, values: toRowValues(run.parameters) } : [],
-  );
+  const rows = runs.flatMap(run => {
+    const { parameters } = run.matchedAttempt ?? run;
+    return parameters?.length ? { run, values: toRowValues(parameters) } : [];
+  });
   return new Map(
     rows.map(({ run, values }) => {
       const peers = rows

@@ -59,20 +59,24 @@ describe('filters in the address', () => {
   });
 });
 
+it('sorts a link from an earlier version by the latest attempt', () => {
+  expect(parseFilters(new URLSearchParams('sort=created')).sort).toBe('began');
+});
+
 const NOW = Date.parse('2026-12-17T12:00:00Z');
 
 describe('toListQuery', () => {
   it('counts an age back from now', () => {
     expect(toListQuery({ ...NO_FILTERS, since: '24h' }, NOW)).toMatchObject({
-      createdSince: '2026-12-16T12:00:00.000Z',
+      beganSince: '2026-12-16T12:00:00.000Z',
     });
   });
 
   it('includes the whole last day', () => {
     const day = { since: '2026-12-01', until: '2026-12-01' };
     const query = toListQuery({ ...NO_FILTERS, ...day }, NOW);
-    const { createdSince = '', createdUntil = '' } = query;
-    expect(Date.parse(createdUntil) - Date.parse(createdSince)).toBe(
+    const { beganSince = '', beganUntil = '' } = query;
+    expect(Date.parse(beganUntil) - Date.parse(beganSince)).toBe(
       (24 * 3600 - 1) * 1000,
     );
   });
@@ -115,8 +119,8 @@ describe('toggleSort', () => {
     ['name', undefined, 'name'],
     ['name', 'name', '-name'],
     ['name', '-name', 'name'],
-    ['created', 'name', '-created'],
-    ['created', undefined, 'created'],
+    ['began', 'name', '-began'],
+    ['began', undefined, 'began'],
   ] as const)('a click on %s after %s gives %s', (column, before, want) => {
     expect(toggleSort(column, before)).toBe(want);
   });
@@ -131,8 +135,8 @@ describe('tiles', () => {
 
   it('failures are found by when they ended, as they are counted', () => {
     const chosen = withTile(NO_FILTERS, 'failures24h');
-    const { createdSince, ...query } = toListQuery(chosen, NOW);
-    expect(createdSince).toBeUndefined();
+    const { beganSince, ...query } = toListQuery(chosen, NOW);
+    expect(beganSince).toBeUndefined();
     expect(query).toMatchObject({
       shown: ['Failed'],
       finishedSince: '2026-12-16T12:00:00.000Z',

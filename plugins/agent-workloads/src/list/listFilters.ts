@@ -8,15 +8,21 @@ import {
 export const FACETS = ['owner', 'pipeline', 'namespace', 'cluster'] as const;
 export type Facet = (typeof FACETS)[number];
 
-/** Choices for "launched" and "ended" in the last hours. */
+/** Choices for "started" and "ended" in the last hours. */
 const AGES = { '24h': 24, '7d': 7 * 24, '30d': 30 * 24 } as const;
 type Age = keyof typeof AGES;
 
-export type ListSort = NonNullable<ListWorkloadsQuery['sort']>;
+export type ListSort = Exclude<
+  ListWorkloadsQuery['sort'],
+  'created' | '-created' | undefined
+>;
+
+/** The run whose latest attempt began last comes first. */
+export const DEFAULT_SORT = '-began';
 
 export const SORTS: readonly ListSort[] = [
-  '-created',
-  'created',
+  '-began',
+  'began',
   'name',
   '-name',
   'owner',
@@ -87,6 +93,9 @@ export function parseFilters(params: URLSearchParams): ListFilters {
     const value = params.get(name);
     return value && isValid(value) ? { [name]: value } : {};
   };
+  // Links from earlier versions sort by creation.
+  const sortParam = params.get('sort')?.replace('created', 'began');
+  const sort = SORTS.find(each => each === sortParam);
   return {
     ...Object.fromEntries(
       FACETS.flatMap(name => Object.entries(readParam(name, () => true))),
@@ -94,7 +103,7 @@ export function parseFilters(params: URLSearchParams): ListFilters {
     ...readParam('since', value => isAge(value) || isDay(value)),
     ...readParam('until', isDay),
     ...readParam('ended', isAge),
-    ...readParam('sort', value => SORTS.some(sort => sort === value)),
+    ...(sort && { sort }),
     ...readParam('cronWorkflow', () => true),
     ...(params.get('startedByMe') === 'true' && { startedByMe: true }),
     ...readParam('cursor', () => true),
@@ -126,11 +135,12 @@ export function toListQuery(
   const { mine, waitingForMe, archived, ...unchanged } = rest;
   return {
     ...unchanged,
+    sort: filters.sort ?? DEFAULT_SORT,
     q: text || undefined,
     // Running also includes the runs that are displayed as Blocked or Retrying.
     ...(state === 'Running' ? { state: [state] } : state && { shown: [state] }),
-    createdSince: since && getStartTime(since, now),
-    createdUntil: until && new Date(`${until}T23:59:59`).toISOString(),
+    beganSince: since && getStartTime(since, now),
+    beganUntil: until && new Date(`${until}T23:59:59`).toISOString(),
     finishedSince: ended && getStartTime(ended, now),
     mine: mine || undefined,
     waitingForMe: waitingForMe || undefined,
@@ -243,11 +253,11 @@ export function hasActiveFilters(filters: ListFilters): boolean {
 /** The order after a click on a column. A second click reverses it. */
 export function toggleSort(
   column: Exclude<ListSort, `-${string}`>,
-  sort: ListSort = '-created',
+  sort: ListSort = DEFAULT_SORT,
 ): ListSort {
   if (sort === column) {
     return `-${column}`;
   }
-  // For the launch time, the newest runs come first.
-  return column === 'created' && sort !== '-created' ? '-created' : column;
+  // For the start, the newest runs come first.
+  return column === 'began' && sort !== '-began' ? '-began' : column;
 }

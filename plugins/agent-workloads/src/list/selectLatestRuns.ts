@@ -1,4 +1,5 @@
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { getRunDate } from '../shared/getRunDate';
 
 /** Sort key: runs that wait for this user, then for others, then the rest. */
 function getPriority({ gates }: WorkloadSummary): number {
@@ -20,7 +21,7 @@ export function selectLatestRuns(
     .sort(
       (a, b) =>
         getPriority(a) - getPriority(b) ||
-        (b.createdAt ?? '').localeCompare(a.createdAt ?? ''),
+        getRunDate(b).localeCompare(getRunDate(a)),
     )
     .slice(0, limit);
 }

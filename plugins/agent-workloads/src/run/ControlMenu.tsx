@@ -26,12 +26,11 @@ export const ControlMenu = (props: {
   workload: WorkloadDetail;
   /** The launch page with the same inputs. */
   copyLink?: string;
-  /** Why an outside run has no such link. */
+  /** Why a job has no such link. */
   copyRefusal?: string;
   onChoose(action: ControlAction | 'retry'): void;
 }) => {
   const { workload, copyLink, copyRefusal, onChoose } = props;
-  const copy = workload.external ? 'launchWithValues' : 'copy';
   const t = useText();
   const classes = useStyles();
   const [anchor, setAnchor] = useState<HTMLElement>();
@@ -83,8 +82,8 @@ export const ControlMenu = (props: {
         {copyLink && (
           <MenuItem component={Link} to={copyLink} className={classes.item}>
             <ListItemText
-              primary={t(`control.${copy}`)}
-              secondary={t(`control.effect.${copy}`)}
+              primary={t('control.copy')}
+              secondary={t('control.effect.copy')}
             />
           </MenuItem>
         )}
@@ -93,10 +92,7 @@ export const ControlMenu = (props: {
             aria-disabled
             className={`${classes.item} ${classes.refused}`}
           >
-            <ListItemText
-              primary={t(`control.${copy}`)}
-              secondary={copyRefusal}
-            />
+            <ListItemText primary={t('control.copy')} secondary={copyRefusal} />
           </MenuItem>
         )}
         {otherActions.map(renderItem)}

@@ -9,12 +9,12 @@ import { RefText } from '../shared/components/RefText';
 import { Section } from '../shared/components/Section';
 import { useText } from '../shared/hooks/useText';
 import { getShownState } from '../shared/theme/tone';
-import { useOutsideLaunch } from './useOutsideLaunch';
+import { useCopyLink } from './useCopyLink';
 
 /** Kubernetes allows no other names or label values, and neither a shell nor the CLI interprets these. */
 const PLAIN_WORD = /^[a-z0-9][-.\w]*$/i;
 
-/** How to retry an outside run in Argo, and why it can't be launched from here. */
+/** How to retry an outside run in Argo, and why a job that can't run again can't be launched from here either. */
 export const RunAgainSection = (props: {
   workload: WorkloadDetail;
   view: AttemptView;
@@ -22,10 +22,11 @@ export const RunAgainSection = (props: {
   const { workload, view } = props;
   const { cluster, namespace, external } = workload;
   const t = useText();
-  const { refusal } = useOutsideLaunch(workload, view.attempt);
-  if (!external || !isFinalPhase(view.phase)) return null;
-  const { workflowName, workflowDeleted, instanceID } = external;
-  const hasFailed = hasFailedByItself(workload, view);
+  const { refusal } = useCopyLink(workload, view.attempt);
+  if ((!external && workload.controls) || !isFinalPhase(view.phase))
+    return null;
+  const { workflowName, workflowDeleted, instanceID } = external ?? {};
+  const hasFailed = external && hasFailedByItself(workload, view);
   const hasCommand =
     hasFailed &&
     !workflowDeleted &&

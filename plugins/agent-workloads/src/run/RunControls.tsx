@@ -5,9 +5,7 @@ import {
   isFinalPhase,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useMayLaunch } from '../shared/hooks/useMayLaunch';
 import { ButtonLink } from '../shared/components/ButtonLink';
-import { getAttemptParam, useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { getDisabledReason, isRetrySuggested } from './controls';
 import { type ControlAction } from './controlActions';
@@ -16,7 +14,7 @@ import { ControlMenu } from './ControlMenu';
 import { RetryDialog } from './RetryDialog';
 import { RevokeButton } from './RevokeButton';
 import { useControl } from './useControl';
-import { useOutsideLaunch } from './useOutsideLaunch';
+import { useCopyLink } from './useCopyLink';
 import { useSwitchAttempt } from './useAttemptParams';
 
 const useStyles = makeStyles(theme => ({
@@ -39,7 +37,6 @@ export const RunControls = (props: {
   const t = useText();
   const classes = useStyles();
   const { invalidate } = useControl();
-  const links = useLinks();
   const [openAction, setOpenAction] = useState<ControlAction | 'retry'>();
   const switchAttempt = useSwitchAttempt();
   const open = (action: ControlAction | 'retry') => {
@@ -49,13 +46,7 @@ export const RunControls = (props: {
     if (action === 'runAgain') invalidate();
     setOpenAction(action);
   };
-  const copyLink =
-    useMayLaunch(workload) &&
-    !workload.external &&
-    !workload.connection?.readOnly
-      ? links.launchAgain(workload, getAttemptParam(workload, attempt))
-      : undefined;
-  const outside = useOutsideLaunch(workload, attempt);
+  const copy = useCopyLink(workload, attempt);
   const isNewest = attempt === workload.attempt;
   // Beside Approve and Reject, Stop would look like a third answer.
   const waitsForMe = workload.gates.some(gate => gate.waitingForMe);
@@ -89,23 +80,20 @@ export const RunControls = (props: {
             {t(`control.${primaryAction}`)}
           </Button>
         )}
-      {outside.link && (!hasControls || isFinalPhase(workload.phase)) && (
-        <ButtonLink to={outside.link} variant="outlined" color="primary">
-          {t('control.launchWithValues')}
-        </ButtonLink>
-      )}
+      {copy.link &&
+        (!hasControls ||
+          (workload.external && isFinalPhase(workload.phase))) && (
+          <ButtonLink to={copy.link} variant="outlined" color="primary">
+            {t('control.copy')}
+          </ButtonLink>
+        )}
       {hasControls && (
         <ControlMenu
           workload={workload}
-          copyLink={copyLink ?? outside.link}
-          copyRefusal={outside.refusal}
+          copyLink={copy.link}
+          copyRefusal={copy.refusal}
           onChoose={open}
         />
-      )}
-      {!hasControls && copyLink && (
-        <ButtonLink to={copyLink} variant="outlined" color="primary">
-          {t('control.copy')}
-        </ButtonLink>
       )}
       {workload.canRevoke && <RevokeButton workload={workload} />}
       {openAction === 'retry' && (

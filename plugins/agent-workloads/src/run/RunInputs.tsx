@@ -28,6 +28,8 @@ import {
 import { listDroppedParameters } from '../launch/listDroppedValues';
 import { hasHiddenCharacters } from '../shared/format/hiddenCharacters';
 import { isEqual } from '../shared/isEqual';
+import { isJob } from '../shared/isJob';
+import { JobValues } from './JobValues';
 import {
   askForNewParameters,
   getRepeatedValues,
@@ -39,6 +41,8 @@ import { useText } from '../shared/hooks/useText';
 export type ChangedInputs = {
   changes?: RunAgainRequest['changes'];
   isInvalid?: boolean;
+  /** True if only a new launch can help. */
+  isRefused?: boolean;
 };
 
 /** What the dialog opened with. */
@@ -49,7 +53,7 @@ type Start = {
   changes: readonly ParameterChange[];
 };
 
-/** The inputs of the next attempt, filled in with those of the last one, and where the pipeline differs from them. */
+/** The inputs of the next attempt, filled in with those of the last one, and where the pipeline differs from them. A job's can't be changed. */
 export const RunInputs = (props: {
   workload: WorkloadDetail;
   /** Whether the user has tried to submit the form. */
@@ -72,10 +76,11 @@ export const RunInputs = (props: {
     () => listed && askForNewParameters(listed, start),
     [listed, start],
   );
-  const inputs = useMemo(
-    () => (pipeline ? toChangedInputs(pipeline, start, form) : {}),
-    [pipeline, start, form],
-  );
+  const keepsValues = isJob(workload);
+  const inputs = useMemo((): ChangedInputs => {
+    if (keepsValues) return { isRefused: mustChange(listed, start) };
+    return pipeline ? toChangedInputs(pipeline, start, form) : {};
+  }, [keepsValues, listed, pipeline, start, form]);
   useEffect(() => onChange(inputs), [onChange, inputs]);
   const dropped = (
     pipeline ? listDroppedParameters(pipeline, start.chosen) : []
@@ -88,10 +93,19 @@ export const RunInputs = (props: {
   );
   const notice = (
     <ParameterChanges
-      title={t('gate.parameterChange.runAgain')}
+      title={t(
+        keepsValues ? 'control.job.changes' : 'gate.parameterChange.runAgain',
+      )}
       changes={[...dropped, ...start.changes]}
     />
   );
+  if (keepsValues)
+    return (
+      <>
+        {notice}
+        <JobValues workload={workload} isRefused={Boolean(inputs.isRefused)} />
+      </>
+    );
   if (!pipeline) return notice;
   const problems = wasSubmitted
     ? getLaunchProblems(pipeline, form, start.form.parameters)
@@ -172,12 +186,13 @@ function toChangedInputs(
 
 /** True if the backend would refuse the last attempt's inputs. */
 function mustChange(
-  pipeline: PipelineView,
+  pipeline: PipelineView | undefined,
   { chosen, changes }: Start,
 ): boolean {
+  if (changes.some(({ problem }) => problem)) return true;
+  if (!pipeline) return false;
   return (
     listDroppedParameters(pipeline, chosen).length > 0 ||
-    changes.some(({ problem }) => problem) ||
     ownParameters(pipeline).some(
       ({ name, required }) =>
         required &&

@@ -200,7 +200,7 @@ describe('WorkloadPage', () => {
     await renderPages(`${RUN}/competitor-analysis?attempt=1`, {
       workloads: [{ ...workload, attempts, controls }],
     });
-    const copy = await screen.findByRole('link', { name: /^Copy/ });
+    const copy = await screen.findByRole('link', { name: 'Launch a copy' });
     expect(copy).toHaveAttribute('href', expect.stringMatching(/%2F1$/));
     expect(screen.queryByRole('button', { name: 'Stop' })).toBeNull();
     expect(screen.queryByRole('button', { name: 'Run again' })).toBeNull();
@@ -351,7 +351,7 @@ describe('WorkloadPage', () => {
       await screen.findByRole('button', { name: 'More actions' }),
     );
     expect(
-      await screen.findByRole('menuitem', { name: /^Copy to a new workload/ }),
+      await screen.findByRole('menuitem', { name: /^Launch a copy/ }),
     ).toHaveAttribute(
       'href',
       '/agent-workloads/launch?pipeline=embedded%2Fagent-workloads-demo%2FWorkflowTemplate%2Fvisual-analysis-template&like=embedded%2Fagent-workloads-demo%2Fharbor-goods-weekly',

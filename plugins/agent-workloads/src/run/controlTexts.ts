@@ -7,8 +7,7 @@ export const controlMessages = {
   choose: 'Select {{name}}',
   retry: 'Retry',
   runAgain: 'Run again',
-  copy: 'Copy to a new workload',
-  launchWithValues: 'Launch with these values',
+  copy: 'Launch a copy',
   stop: 'Stop',
   terminate: 'Terminate',
   delete: 'Delete',
@@ -27,8 +26,7 @@ export const controlMessages = {
       'A run that started outside Backstage is skipped. Open it to launch its template with the same values.',
     deleteRecord:
       'For a run that started outside Backstage, this removes only Backstage’s record. The Workflow isn’t stopped or deleted. If it is still waiting at a gate, it reappears without the approvals given so far.',
-    copy: 'Opens the launch form with the same inputs.',
-    launchWithValues: 'Opens the launch form for this run’s template.',
+    copy: 'Opens the launch form with this run’s values, which you can change.',
     stop: 'Ends the run and closes its gates. Exit handlers still run.',
     stopBeforeStart: 'Ends the run without running any step or exit handler.',
     terminate: 'Ends the run immediately, without exit handlers.',
@@ -43,12 +41,28 @@ export const controlMessages = {
     deleted:
       'The Workflow has been deleted from the cluster, so Argo can’t retry it there.',
   },
+  job: {
+    changes: 'The template has changed since the last attempt',
+    otherValues:
+      'This repeats the last attempt’s values. Other values make a new run.',
+    refused:
+      'This run can’t run again, because its values no longer fit the template. Launch a copy, and correct them in the form.',
+  },
   gateless: {
     runAgain:
       'Starts a new attempt with you as the requester. It reuses what failed attempts stored.',
     runAnew:
       'Starts a new attempt from the beginning, with you as the requester.',
     stop: 'Ends the run. Exit handlers still run.',
+  },
+  runAgainPreview: {
+    loading: 'Checking for newer runs and approvers…',
+    limit:
+      'Only the first {{number}} runs are checked for newer runs and approvers.',
+    failed: 'Couldn’t check for newer runs and approvers',
+    noApprover: 'This attempt may never get its approvals',
+    authors:
+      'Neither you nor anybody who has launched these values or run them again can approve it. For a new run, only its launcher can’t.',
   },
   retryPreview: {
     failed: 'Couldn’t check what a retry would run',

@@ -1,4 +1,4 @@
-import { screen, waitFor } from '@testing-library/react';
+import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import type {
   PipelineView,
@@ -8,7 +8,7 @@ import { aPipeline } from '../../dev/examples';
 import { anOutsideRun, OUTSIDE_RUN } from '../../dev/outsideRun';
 import { renderPages } from '../__testUtils__';
 
-const LAUNCH = { name: 'Launch with these values' };
+const LAUNCH = { name: 'Launch a copy' };
 const COMMAND = 'argo retry terraform-x7k2p -n infra';
 
 function openFailedRun(
@@ -76,6 +76,62 @@ it('launches with only the values of an outside run, and takes a default only on
     pipeline: { name: 'terraform', kind: 'WorkflowTemplate' },
     objective: 'Terraform',
     parameters: { stack: 'orders' },
+  });
+});
+
+describe('a job that Backstage launched', () => {
+  const job = {
+    external: undefined,
+    connection: {},
+    spec: {
+      objective: 'Apply orders',
+      orchestration: { parameters: { stack: 'orders', env: 'unmasked' } },
+    },
+  };
+  const controls = { specDigest: 'd', specChanges: {}, refusals: {} };
+  const openDialog = async () => {
+    await userEvent.click(
+      await screen.findByRole('button', { name: 'Run again' }),
+    );
+    return within(await screen.findByRole('dialog'));
+  };
+
+  it('gets other values from the launch form, which requires those that it can’t copy', async () => {
+    const { api } = await openFailedRun({ ...job, controls });
+    const launch = jest.spyOn(api, 'launch');
+    const dialog = await openDialog();
+    const link = await dialog.findByRole('link', LAUNCH);
+    expect(dialog.queryByText('Change the inputs')).toBeNull();
+    await userEvent.click(link);
+    const env = await screen.findByRole('textbox', { name: /^Env/ });
+    await userEvent.click(screen.getByRole('button', { name: 'Launch' }));
+    expect(env).toBeInvalid();
+    await userEvent.type(env, 'qa');
+    await userEvent.click(screen.getByRole('button', { name: 'Launch' }));
+    await waitFor(() => expect(launch).toHaveBeenCalledTimes(1));
+    expect(launch.mock.calls[0]?.[0]).toMatchObject({
+      objective: 'Apply orders',
+      parameters: { stack: 'orders', env: 'qa' },
+    });
+  });
+
+  it('offers only a copy if a value can’t be repeated', async () => {
+    const parameterChanges = [
+      { name: 'env', effect: 'invalid' as const, problem: 'Set a value' },
+    ];
+    await openFailedRun({
+      ...job,
+      controls: { ...controls, parameterChanges },
+    });
+    const dialog = await openDialog();
+    await dialog.findByRole('link', LAUNCH);
+    expect(dialog.getByText(/no longer fit the template/)).toBeVisible();
+    expect(dialog.queryByRole('button', { name: 'Run again' })).toBeNull();
+  });
+
+  it('offers a copy once it is only in the archive', async () => {
+    await openFailedRun({ ...job, archived: true, controls: undefined });
+    expect(await screen.findByRole('link', LAUNCH)).toBeVisible();
   });
 });
 

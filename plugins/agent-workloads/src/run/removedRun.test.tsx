@@ -7,7 +7,6 @@ it('offers only a copy of a removed run, and warns if its defaults are hidden fr
   const run = aWorkload(Date.now(), {
     archived: true,
     controls: undefined,
-    connection: {},
     phase: 'Failed',
     state: 'Failed',
     standing: undefined,
@@ -18,7 +17,7 @@ it('offers only a copy of a removed run, and warns if its defaults are hidden fr
     `/${run.cluster}/${run.namespace}/${run.name}/details`,
     { workloads: [run] },
   );
-  const copy = await screen.findByText('Copy to a new workload');
+  const copy = await screen.findByText('Launch a copy');
   expect(screen.getByText('Archived')).toBeVisible();
   expect(screen.queryByLabelText('More actions')).toBeNull();
   expect(container).not.toHaveTextContent(/Run again|deleted|revoked/i);

@@ -8,6 +8,7 @@ import { Muted } from '../shared/components/Muted';
 import { StateLabel } from '../shared/components/PhaseLabel';
 import { RelativeTime } from '../shared/components/Times';
 import { TitleLink } from '../shared/components/TitleLink';
+import { getRunDate } from '../shared/getRunDate';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { useTimeFormat } from '../shared/hooks/useTimeFormat';
@@ -68,7 +69,7 @@ export const ScheduleTable = ({
               <StateLabel run={lastRun} />
             </Link>
             <Muted as="div">
-              <RelativeTime at={lastRun.createdAt} short />
+              <RelativeTime at={getRunDate(lastRun)} short />
             </Muted>
           </>
         ) : (

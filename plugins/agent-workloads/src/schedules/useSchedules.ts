@@ -49,7 +49,7 @@ export function usePagedRuns(
 ) {
   return useLiveQuery(['runs', query, cursor], async (api, options) => {
     const state = [...ACTIVE_STATES];
-    const rows = { ...query, withParameters: true };
+    const rows = { ...query, sort: '-began' as const, withParameters: true };
     const [current, ended] = await Promise.all([
       api.listWorkloads({ ...rows, state, limit: 100 }, options),
       api.listWorkloads(

@@ -141,7 +141,7 @@ describe('WorkloadsPage', () => {
     const { api } = await renderPages('?cursor=0');
     const head = async (name: string) =>
       screen.findByRole('columnheader', { name });
-    expect(await head('Launched')).toHaveAttribute('aria-sort', 'descending');
+    expect(await head('Started')).toHaveAttribute('aria-sort', 'descending');
     await userEvent.click(screen.getByRole('button', { name: 'Workload' }));
     await waitFor(async () =>
       expect(await head('Workload')).toHaveAttribute('aria-sort', 'ascending'),

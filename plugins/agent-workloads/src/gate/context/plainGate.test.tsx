@@ -358,7 +358,7 @@ describe('a run that started outside Backstage', () => {
     expect(await screen.findByText('Started outside Backstage')).toBeVisible();
     expect(screen.getByText('by ci-bot, as reported by Argo')).toBeVisible();
     fireEvent.click(await findButton('More actions'));
-    expect(screen.queryByText(/Run again|Copy to a new/)).toBeNull();
+    expect(screen.queryByText(/Run again/)).toBeNull();
     fireEvent.click(screen.getByText('Delete'));
     expect(await screen.findByRole('dialog')).toHaveTextContent(
       'removes only Backstage’s record',

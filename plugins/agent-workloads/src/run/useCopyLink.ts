@@ -3,25 +3,35 @@ import {
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getPipelineRef } from '../shared/getPipelineRef';
-import { useLinks } from '../shared/hooks/useLinks';
+import { getAttemptParam, useLinks } from '../shared/hooks/useLinks';
+import { useMayLaunch } from '../shared/hooks/useMayLaunch';
 import { toPipelineQuery, usePipelines } from '../shared/hooks/usePipelines';
 import { useText } from '../shared/hooks/useText';
 import { useAttempt } from '../shared/hooks/useWorkload';
+import { isJob } from '../shared/isJob';
 
-/** The launch form with an outside run's values, or why the user can't launch its template. Neither while that loads. */
-export function useOutsideLaunch(
+/** The launch form with a run's values, or why the user can't launch a job's template. Neither while that loads. */
+export function useCopyLink(
   workload: WorkloadDetail,
   attempt: number,
 ): { link?: string; refusal?: string } {
   const t = useText();
   const links = useLinks();
-  const enabled = workload.external !== undefined;
+  const mayLaunch = useMayLaunch(workload);
+  const enabled = isJob(workload);
   const view = useAttempt(workload, attempt, { enabled }).data;
   const { data, error } = usePipelines(
     toPipelineQuery(getPipelineRef(workload)),
     { enabled },
   );
-  if (!enabled || !view || !(data ?? error)) return {};
+  if (!enabled)
+    return mayLaunch
+      ? {
+          link: links.launchAgain(workload, getAttemptParam(workload, attempt)),
+        }
+      : {};
+  if (workload.connection?.readOnly && !workload.external) return {};
+  if (!view || !(data ?? error)) return {};
   const pipeline = data?.items.find(
     ({ kind }) => kind === workload.pipeline.kind,
   );

@@ -9,7 +9,7 @@ export function isPipelineOf(run: CopiedRun, pipeline: PipelineView): boolean {
   return toPipelineKey({ ...run, ...run.pipeline }) === toPipelineKey(pipeline);
 }
 
-/** The fields of the form that didn't get the outside run's value. */
+/** The fields of the form that didn't get the copied job's value. */
 export function listOmittedParameters(
   run: CopiedRun,
   pipeline: PipelineView,
