@@ -98,6 +98,21 @@ export class Admin {
     await this.#people.wait(2);
   }
 
+  /** Restarts with an exact entry in place of the pattern. It has the same settings. */
+  async replacePattern(): Promise<void> {
+    this.#world.cluster.patterns.length = 0;
+    await this.setConnection({});
+  }
+
+  /** As in the guide: stops the backend, restores the database, and starts the backend. */
+  async restore(backup: number): Promise<void> {
+    const world = this.#world;
+    await Promise.all(world.replicas.map(replica => replica.shutDown()));
+    world.restore(backup);
+    world.startReplica();
+    await this.#people.wait(2);
+  }
+
   /** Edits the Namespace without a restart, and gives the leader time to act on that. */
   async setNamespaceOwner(owner: string | undefined): Promise<void> {
     this.#world.setNamespaceOwner(owner);

@@ -14,6 +14,11 @@ export class Jobs {
   constructor(world: World) {
     this.#world = world;
     const { cluster } = world;
+    // The store in memory would list the pods of every Workflow.
+    cluster.listStepPods = async (workflow?: { name: string }) =>
+      cluster.stepPods.filter(({ nodeId }) =>
+        nodeId.startsWith(`${workflow?.name}-`),
+      );
     const deletePod = cluster.deletePod.bind(cluster);
     cluster.deletePod = async (ref, uid) => {
       const [run = '', step = ''] = uid.split('/');

@@ -10,6 +10,7 @@ import {
   type PipelinePolicy,
   type ProposedAction,
   type RevocationResult,
+  type RunAgainRequest,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { APPROVERS, WEBHOOKS } from './backstage';
@@ -24,7 +25,7 @@ const TIMEOUT_MS = 5_000;
 const WEBHOOK_WAIT_SECONDS = 60;
 const CLEANUP_WAIT_SECONDS = 40;
 
-const getPath = ({ metadata }: AgentWorkload) =>
+export const getPath = ({ metadata }: AgentWorkload) =>
   `/workloads/embedded/${metadata.namespace}/${metadata.name}`;
 
 /** A workload that was stopped before its start stays Pending. One that was sent back is Failed until its next attempt. */
@@ -58,13 +59,18 @@ export class People {
     backups.push({ call: network.calls.length, content: database.backUp() });
   }
 
-  async launch(run: string, approval: object = {}): Promise<void> {
+  async launch(
+    run: string,
+    approval: object = {},
+    parameters?: Record<string, string>,
+  ): Promise<void> {
     await this.#submit(run, '/workloads', {
       ...PLACE,
       namespace: getNamespace(run),
       name: run,
       objective: run,
       pipeline: { name: 'agent' },
+      parameters,
       approval: { approvers: [APPROVERS], ...approval },
     });
   }
@@ -333,13 +339,13 @@ export class People {
   }
 
   /** Selects Retry, and again if that is refused, because a stop may be released. Returns whether the next attempt began. */
-  async retry(run: string, { tries = 10 } = {}): Promise<boolean> {
+  async retry(run: string, { tries = 10, by = 'ada' } = {}): Promise<boolean> {
     const world = this.#world;
     const path = `${getPath(this.#require(run))}/retry`;
     world.record({ kind: 'retrying', run });
     for (let left = tries; left > 0; left -= 1, await this.wait(1)) {
       const { status, body } = await this.send<{ error: string }>(
-        { method: 'POST', path, by: 'ada', body: { attempt: 1 } },
+        { method: 'POST', path, by, body: { attempt: 1 } },
         [409],
       );
       if (status === 409) {
@@ -351,6 +357,24 @@ export class People {
       return true;
     }
     return false;
+  }
+
+  /** Selects Run again after the first attempt, and waits until the second begins. */
+  async runAgain(
+    run: string,
+    by: string,
+    changes: RunAgainRequest['changes'],
+  ): Promise<void> {
+    const path = getPath(this.#require(run));
+    const { controls } = (await this.#get<WorkloadDetail>(path)).body;
+    this.#world.record({ kind: 'runningAgain', run });
+    await this.send({
+      method: 'POST',
+      path: `${path}/run-again`,
+      by,
+      body: { attempt: 1, specDigest: controls?.specDigest, changes },
+    });
+    while (this.#require(run).status?.attempt !== 2) await this.wait(1);
   }
 
   /** Stops a pipeline, or everything. Returns a function that releases the stop. */

@@ -100,6 +100,7 @@ export class Replica implements Host {
       .set('etag', false)
       // Many replicas never get a request, and need no router.
       .use((req, res, next) => backend.router(req, res, next))
+      .use((_req, res) => res.status(404).json({ error: 'No such route' }))
       .use(sendError);
     const [workloads, workflows, external] = [
       cluster.workloads.list(),

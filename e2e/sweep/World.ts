@@ -19,6 +19,7 @@ import {
 import {
   ACTIONS,
   APPROVERS,
+  AUTHORS,
   CONNECTED,
   SETTINGS,
   START_RULE,
@@ -33,6 +34,7 @@ import {
   listEnvironmentManifests,
   listTasks,
   PIPELINES,
+  VERSION,
 } from './manifests';
 import { ProvisionedObjects } from './ProvisionedObjects';
 import { Replica } from './Replica';
@@ -44,11 +46,11 @@ const START_MS = Date.parse(START);
 /** How long a slow step and a scaffolder task take. */
 const WORK_MS = 1_500;
 
-/** What a story calls a run: the name of a team's Workflow, the target in a batch, and otherwise the objective. */
+/** What a story calls a run: the name of a team's Workflow, the target in a batch, and otherwise the objective up to a colon. */
 export const getRunName = ({ spec }: AgentWorkload): string =>
   spec.orchestration.workflowRef?.name ??
   spec.orchestration.parameters?.component?.replace(/.*\//, '') ??
-  spec.objective;
+  spec.objective.replace(/:.*/, '');
 
 export interface ConnectionChange {
   approvers?: string[];
@@ -220,19 +222,33 @@ export class World {
     }
   }
 
-  /** Sets the entry of `connectedNamespaces`, with these changes to the story's. Undefined removes it. */
+  /** Sets the entry of `connectedNamespaces`, or its pattern, with these changes to the story's. Undefined removes it. */
   setConnection(changed: ConnectionChange | undefined): void {
     const { cluster, story } = this;
-    const templates = story.pipeline
-      ? [{ name: story.pipeline, parameters: [] }]
-      : [];
-    const connection = {
+    const { pipeline, variant } = story;
+    const parameters = variant ? [VERSION.name] : [];
+    const withAuthors = <T extends { approvers: string[] }>(terms: T): T =>
+      variant
+        ? { ...terms, approvers: [...terms.approvers, ...AUTHORS] }
+        : terms;
+    const connection = withAuthors({
       ...CONNECTED,
-      templates,
+      ...(variant && {
+        unknownRequester: 'twoApprovers' as const,
+        showAllRuns: true,
+      }),
+      templates: pipeline ? [{ name: pipeline, parameters }] : [],
       requiredApprovals: story.approvals ?? 1,
-      approvalRules: story.job?.hasStartRule ? [START_RULE] : [],
+      approvalRules: story.job?.hasStartRule ? [withAuthors(START_RULE)] : [],
       ...changed,
-    };
+    });
+    const [pattern] = cluster.patterns;
+    if (pattern && changed) {
+      const { namespace } = pattern;
+      cluster.patterns[0] = { ...pattern, ...connection, namespace };
+      this.setNamespaceOwner(CONNECTED.owner);
+      return;
+    }
     this.settings = {
       ...SETTINGS,
       config: { connectedNamespaces: changed ? [connection] : [] },
@@ -278,7 +294,7 @@ export class World {
   #connect(): void {
     const { objects, story } = this;
     if (story.hasPattern) this.#addPattern();
-    else this.setConnection({});
+    if (!story.hasPattern || story.job) this.setConnection({});
     if (story.pipeline)
       objects.put(
         aPipeline(story, { namespace: NAMESPACE, name: story.pipeline }),

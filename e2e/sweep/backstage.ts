@@ -34,6 +34,9 @@ export const START_RULE = {
   requiredApprovals: 1,
 };
 
+/** In a story's variants, Ada launches and Rita retries. Both are approvers there, so only that can bar them. */
+export const AUTHORS = ['user:default/ada', 'user:default/rita'];
+
 /** Another group of the same people. */
 export const NEW_OWNER = 'group:default/treasury';
 export const MEMBERS = ['user:default/grace', 'user:default/linus'];

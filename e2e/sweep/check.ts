@@ -240,6 +240,7 @@ const INVARIANTS: Record<string, Invariant> = {
     const failed = story.tasks.find(({ isSlow }) => isSlow)?.name;
     for (const event of select(events, 'stepStarted', 'podDeleted')) {
       const { kind, run, step } = event;
+      if (has(before(events, event), 'runningAgain', { run })) continue;
       const earlier = select(before(events, event), kind).filter(
         other => other.run === run && other.step === step,
       ).length;
@@ -514,8 +515,10 @@ const INVARIANTS: Record<string, Invariant> = {
       const { run, attempt } = start;
       const sendBack = { run, attempt: attempt - 1, decision: 'sendBack' };
       const past = before(events, start);
-      const isRetry = attempt === 2 && has(past, 'retrying', { run });
-      if (attempt !== 1 && !isRetry && !has(past, 'voted', sendBack))
+      const isRequested =
+        attempt === 2 &&
+        (has(past, 'retrying', { run }) || has(past, 'runningAgain', { run }));
+      if (attempt !== 1 && !isRequested && !has(past, 'voted', sendBack))
         yield `${describe(start)}, which nobody asked for`;
     }
   },

@@ -10,7 +10,7 @@ import type { Policy } from './policies';
 export type Happening =
   | { kind: 'launched' | 'finished' | 'bypassed' | 'removed'; run: string }
   | { kind: 'retried'; run: string }
-  | { kind: 'retrying' | 'retryAccepted'; run: string }
+  | { kind: 'retrying' | 'retryAccepted' | 'runningAgain'; run: string }
   | { kind: 'retryRefused'; run: string; error: string }
   | { kind: 'stepStarted'; run: string; step: string; hasOldPod?: boolean }
   | { kind: 'podDeleted'; run: string; step: string }
@@ -19,6 +19,7 @@ export type Happening =
   | { kind: 'started'; run: string; attempt: number }
   | { kind: 'runStopped' | 'continuing' | 'revoking' | 'revoked'; run: string }
   | { kind: 'savingPolicy' | 'policySaved'; policy: Policy }
+  | ({ kind: 'gateRead' } & GateReading)
   | { kind: 'resumed'; run: string; gate: string }
   | ({ kind: 'voted' | 'voteAccepted' | 'voteRefused' } & Vote)
   | { kind: 'executed'; run: string; action: string; amount?: number }
@@ -58,6 +59,20 @@ export interface Vote {
   excluded?: readonly string[];
   /** The new amount of each edited action. */
   edited?: Record<string, number>;
+}
+
+/** What the API says about a waiting gate, right before somebody decides there. In a job without gates, it is what the retry's dialog says. */
+export interface GateReading {
+  run: string;
+  attempt: number;
+  /** Who of Ada and Rita may not decide. */
+  barred: string[];
+  requiredApprovals: number;
+  /** Without those that only wait, because they have changed nothing yet. */
+  newerRuns: string[];
+  isIncomplete: boolean;
+  /** It is incomplete because the archive may have lost runs. */
+  lacksHistory: boolean;
 }
 
 export type Event = Happening & {

@@ -26,6 +26,14 @@ async function retryAfterFailure(people: People): Promise<boolean> {
   return people.retry('run');
 }
 
+async function rejectAndStop(people: People, attempt: number): Promise<void> {
+  await people.vote({
+    ...atStart('grace', attempt, 'rejected'),
+    decision: 'reject',
+  });
+  await people.stopRun('stopped');
+}
+
 /** A launched run in a connected namespace waits at a start gate, or is retried. Its deploy fails in the first attempt. */
 export const JOB_STORIES: Story[] = [
   {
@@ -61,21 +69,21 @@ export const JOB_STORIES: Story[] = [
       'One run is rejected at its start gate, and another is stopped there',
     job: { hasStartRule: true, gatedAttempts: [1] },
     async play(people) {
-      const runs = Object.keys(this.expected);
+      const runs = ['rejected', 'stopped'];
       for (const run of runs) await people.launch(run);
       for (const run of runs) await people.untilOpen(run, 'start');
       people.backUp();
-      await people.vote({
-        ...atStart('grace', 1, 'rejected'),
-        decision: 'reject',
-      });
-      await people.stopRun('stopped');
-      await Promise.all(
+      await rejectAndStop(people, 1);
+      const accepted = await Promise.all(
         runs.map(async run => {
           await people.finish(run);
-          await people.retry(run, { tries: 1 });
+          return people.retry(run, { tries: 1 });
         }),
       );
+      // Retry is refused, but Run again in its place isn't.
+      if (accepted.includes(false)) return;
+      await rejectAndStop(people, 2);
+      for (const run of runs) await people.finish(run, 2);
     },
     expected: { rejected: 'Failed', stopped: 'Stopped' },
   },
@@ -115,7 +123,7 @@ export const JOB_STORIES: Story[] = [
     name: 'job-rule-removed',
     script:
       'The rule is removed while a run waits at its start gate. It is approved and fails, and its retry is rejected',
-    job: { hasStartRule: true, gatedAttempts: [1, 2] },
+    job: { hasStartRule: true, gatedAttempts: [1, 2], losesStartRule: true },
     async play(people, _, admin) {
       await people.launch('run');
       await people.untilOpen('run', 'start');

@@ -14,6 +14,9 @@ const PARAMETERS: Record<string, string> = {
   approvals: 'portal_request',
 };
 
+/** The job's parameter in a story's variants, with its default. */
+export const VERSION = { name: 'version', value: '1.0' };
+
 export const listTasks = (story: Story, pipeline: string): Task[] =>
   pipeline === 'approvals' ? [{ name: 'gate', gate: true }] : story.tasks;
 
@@ -62,7 +65,10 @@ export function aPipeline(
     spec: {
       ...spec,
       arguments: {
-        parameters: parameter ? [{ name: parameter, value: '' }] : [],
+        parameters: [
+          ...(parameter ? [{ name: parameter, value: '' }] : []),
+          ...(story.variant ? [VERSION] : []),
+        ],
       },
     },
   };

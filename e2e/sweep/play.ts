@@ -7,6 +7,7 @@ import { People } from './People';
 import type { Replica } from './Replica';
 import { readEmptyDatabase } from './Sqlite';
 import type { Story } from './stories';
+import { VariantPeople } from './VariantPeople';
 import { World } from './World';
 
 export interface Replay {
@@ -31,7 +32,9 @@ export async function play(
   { fault, call }: Partial<Replay> = {},
 ) {
   const world = new World(story, await readEmptyDatabase());
-  const people = new People(world);
+  const people = story.variant
+    ? new VariantPeople(world, story.variant)
+    : new People(world);
   const { calls } = world.network;
   const struck = new Promise<void>(resolve => {
     if (!fault || !call) return resolve();

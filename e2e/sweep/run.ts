@@ -2,6 +2,7 @@
  * `npm run test:sweep` plays every replay. After `--`:
  *
  * - `STORY/FAULT/CALL` plays those that match. Each part may end with `*` or be left out. A single replay prints its trace.
+ * - `STORY/same-values/EVENT` compares a job story's gates with and without an event that changes no value.
  * - `--sample` plays a random sample, and `--seed N` repeats one.
  * - `--every-call` also plays the replays that are folded into others.
  * - `people-N` is the story that the seed N generates.
@@ -15,14 +16,21 @@ import { once } from 'node:events';
 import { parseArgs } from 'node:util';
 import { readPart, takePart } from '../../scripts/lib/parts';
 import { CHANGE_STORIES } from './changeStories';
+import { compareGates } from './compareGates';
 import { FAULTS } from './faults';
 import { DEFAULT_SEEDS, generateStory } from './generateStory';
 import { JOB_STORIES } from './jobStories';
 import { formatTrace, planReplays, play, type Replay } from './play';
 import { STORIES, type Story } from './stories';
+import { COMPARISONS } from './variants';
 
 const SAMPLE_SIZE = 420;
+/** One story with each event that changes no value. Comparisons are so few that chance would rarely pick one. */
+const IN_EVERY_SAMPLE = 'job-approved/same-values/';
 const MAX_PRINTED_FAILURES = 20;
+
+/** A replay with a fault, or a comparison, which has no call. */
+type Entry = Pick<Replay, 'id'> & Partial<Pick<Replay, 'call'>>;
 
 interface Result {
   id: string;
@@ -81,9 +89,21 @@ async function plan() {
   return plans;
 }
 
-async function judge(replay: Replay, { trace = false } = {}): Promise<Result> {
-  const { id, story, fault, call } = replay;
-  const { world, endings, violations } = await play(story, replay);
+async function judge(
+  { id, call }: Entry,
+  { trace = false } = {},
+): Promise<Result> {
+  const comparison = COMPARISONS.find(each => each.id === id);
+  if (comparison) {
+    const { world, violations } = await compareGates(comparison);
+    if (trace) console.log(formatTrace(world));
+    return { id, label: id, violations };
+  }
+  const [storyName = '', faultName] = id.split('/');
+  const story = findStory(storyName);
+  const fault = FAULTS.find(({ name }) => name === faultName);
+  if (!story || !fault || !call) throw new Error(`There is no replay ${id}`);
+  const { world, endings, violations } = await play(story, { fault, call });
   const { label } = world.network.calls[call.index] ?? {};
   // After any other fault, a different call may come first.
   if (fault.name === 'crash-after' && label !== call.label)
@@ -101,12 +121,8 @@ async function judge(replay: Replay, { trace = false } = {}): Promise<Result> {
 
 /** Plays the replays that it gets. */
 async function work(): Promise<void> {
-  process.on('message', async ({ id, call }: Pick<Replay, 'id' | 'call'>) => {
-    const [storyName = '', faultName] = id.split('/');
-    const story = findStory(storyName);
-    const fault = FAULTS.find(({ name }) => name === faultName);
-    if (!story || !fault) throw new Error(`There is no replay ${id}`);
-    const result = await judge({ id, story, fault, call });
+  process.on('message', async (entry: Entry) => {
+    const result = await judge(entry);
     const { user, system } = process.cpuUsage();
     process.send?.({ result, cpuSeconds: (user + system) / 1e6 });
   });
@@ -115,7 +131,7 @@ async function work(): Promise<void> {
 
 /** Returns the CPU time of the workers. `onResult` returns false to end early. */
 async function playInWorkers(
-  replays: Replay[],
+  replays: Entry[],
   onResult: (result: Result) => boolean,
 ): Promise<number> {
   const queue = [...replays].reverse();
@@ -142,8 +158,10 @@ async function playInWorkers(
   return times.reduce((sum, seconds) => sum + seconds);
 }
 
-function takeSample(replays: Replay[], seed: string): Replay[] {
-  return replays
+function takeSample(entries: Entry[], seed: string): Entry[] {
+  const fixed = entries.filter(({ id }) => id.startsWith(IN_EVERY_SAMPLE));
+  const replays = entries
+    .filter(entry => !fixed.includes(entry))
     .map(replay => ({
       replay,
       rank: createHash('sha256')
@@ -151,8 +169,8 @@ function takeSample(replays: Replay[], seed: string): Replay[] {
         .digest('hex'),
     }))
     .sort((a, b) => (a.rank < b.rank ? -1 : 1))
-    .slice(0, SAMPLE_SIZE)
     .map(({ replay }) => replay);
+  return [...fixed, ...replays].slice(0, SAMPLE_SIZE);
 }
 
 function finish({ passed, failed }: { passed: number; failed: number }): void {
@@ -169,9 +187,10 @@ async function main(): Promise<void> {
   if (flags.part && flags.sample && flags.seed === undefined)
     throw new Error('The parts of a sample need the same --seed');
   const plans = await plan();
-  const matching = plans
-    .flatMap(({ replays }) => replays)
-    .filter(({ id }) => matches(id));
+  const matching: Entry[] = [
+    ...COMPARISONS,
+    ...plans.flatMap(({ replays }) => replays),
+  ].filter(({ id }) => matches(id));
   const seed = flags.seed ?? (flags.sample ? `${randomInt(1e6)}` : undefined);
   if (matching.length === 0)
     throw new Error(`No replay matches ${positionals[0]}`);

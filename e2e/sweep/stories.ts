@@ -5,6 +5,7 @@ import { REFUND, RUN_TEMPLATE } from './backstage';
 import type { People } from './People';
 import { DAILY_LIMIT } from './policies';
 import type { Team } from './Team';
+import type { Variant } from './variants';
 
 export interface Story {
   name: string;
@@ -24,7 +25,11 @@ export interface Story {
     hasStartRule?: boolean;
     /** The attempts that need an approval at their start gate. */
     gatedAttempts: number[];
+    /** An administrator removes that rule before the retry. */
+    losesStartRule?: boolean;
   };
+  /** Set if a job story is played to compare its gates, with or without an event that changes no value. */
+  variant?: Variant;
   /** The gate has a `duration`, which outlasts the story. */
   hasTimedGate?: boolean;
   /** The backend has a provisioner and a second namespace, and faults strike only during the administrator's change. */
