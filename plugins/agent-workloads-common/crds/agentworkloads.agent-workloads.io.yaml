@@ -993,6 +993,24 @@ spec:
                                     A hint about what the policy would need in order to auto-approve, such as a higher
                                     confidence.
                                   maxLength: 256
+                      approvedOutputs:
+                        type: object
+                        description: >-
+                          Digests of the answers, and of the earlier steps' outputs, at the time of the approval. The
+                          controller terminates the run if one of these values changes afterwards. Set only in
+                          connected namespaces.
+                        required: [digests, mac]
+                        properties:
+                          digests:
+                            type: string
+                            description: Eight characters for each step, starting with the closest.
+                            maxLength: 800
+                          mac:
+                            type: string
+                            description: >-
+                              The backend's seal (an HMAC) on these digests. It lets the controller detect and ignore a
+                              forged or altered record.
+                            maxLength: 64
                       artifactDigests:
                         type: string
                         description: >-

@@ -584,6 +584,19 @@ wouldPass?: string
 }[]
 }
 /**
+ * Digests of the answers, and of the earlier steps' outputs, at the time of the approval. The controller terminates the run if one of these values changes afterwards. Set only in connected namespaces.
+ */
+approvedOutputs?: {
+/**
+ * Eight characters for each step, starting with the closest.
+ */
+digests: string
+/**
+ * The backend's seal (an HMAC) on these digests. It lets the controller detect and ignore a forged or altered record.
+ */
+mac: string
+}
+/**
  * Eight characters of a digest for each artifact that the gate shows. The controller only uses them to name an artifact that has changed. Set only in connected namespaces.
  */
 artifactDigests?: string

@@ -130,8 +130,11 @@ describe('the custom resource', () => {
       }, 0);
     // No workload has both sets of fields.
     const onlyConnected =
-      sum(gates, gates.maxItems, 'revision artifactDigests terms.rules') +
-      sum(decisions, DECISIONS_IN_ALL, 'rules');
+      sum(
+        gates,
+        gates.maxItems,
+        'revision approvedOutputs artifactDigests terms.rules',
+      ) + sum(decisions, DECISIONS_IN_ALL, 'rules');
     const onlyAgents =
       sum(
         gates,

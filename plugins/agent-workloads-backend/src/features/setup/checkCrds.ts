@@ -87,7 +87,7 @@ export async function checkCrds(options: {
         // Only connected namespaces need these fields.
         path =>
           connected.length > 0 ||
-          !/\.(workflowRef|rules|gates\.(revision|artifactDigests))\b/.test(
+          !/\.(workflowRef|rules|gates\.(revision|approvedOutputs|artifactDigests))\b/.test(
             path,
           ),
       )

@@ -73,6 +73,7 @@ export function toGateView(
     escalation: _escalation,
     extension: _extension,
     nothingFound: _nothingFound,
+    approvedOutputs: _approvedOutputs,
     artifactDigests: _artifactDigests,
     revision,
     policy,

@@ -105,6 +105,8 @@ export interface EndedGate extends RecordedGate {
   state: 'ended';
   node: ArgoNode;
   resolution: RecordedResolution | undefined;
+  /** True if an output or an answer that the approval covers has another value now. */
+  outputsChanged: boolean;
 }
 
 /** The run is gone, has no such node, or its nodes are unreadable. In the last case, the gate may still wait. */
@@ -160,19 +162,28 @@ export function isApprovalFinal(gate: ObservedGate): boolean {
   );
 }
 
-/** Approved gates of a run whose steps changed after the gate opened. */
-export function listGatesWithChangedSteps({
+/** What has changed since the controller let the run pass a gate. `outputs` includes the gate's answers. */
+export function listChangesAfterApproval({
   gates,
 }: {
   gates: readonly ObservedGate[];
-}): WorkloadGate[] {
-  return gates.flatMap(gate =>
-    gate.state !== 'opening' &&
-    gate.pipelineChanged &&
-    gate.nodeResolution?.state === 'Approved'
-      ? [gate.record]
-      : [],
-  );
+}): Array<{ gate: WorkloadGate; what: 'steps' | 'outputs' }> {
+  return gates.flatMap(gate => {
+    if (gate.state === 'opening') return [];
+    const changes: Array<'steps' | 'outputs'> = [];
+    if (gate.pipelineChanged && gate.nodeResolution?.state === 'Approved')
+      changes.push('steps');
+    if (gate.state === 'ended' && gate.outputsChanged) changes.push('outputs');
+    return changes.map(what => ({ gate: gate.record, what }));
+  });
+}
+
+/** True if the status records that the evidence changed after the approval. It still does if the change was undone. */
+export function hasChangedAfterApproval({
+  state,
+  evidenceChanged = false,
+}: WorkloadGate): boolean {
+  return evidenceChanged && (state === 'Approved' || state === 'Answered');
 }
 
 /** False if a rejection fails only the gate's node, so that a rollback and other branches can run. */

@@ -3,6 +3,7 @@ import type {
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { findProposalError, INVALID_PROPOSAL } from './gates/invalidProposal';
+import { describeChangeAfterApproval } from './gates/changedEvidence';
 import { describeGateEnd } from '../gate/resolution';
 import type { ObservedWorkload } from './observed';
 import type { Problem } from '../pipeline/problem';
@@ -11,7 +12,10 @@ import { describeEndingSteps } from '../run/describeStepFailures';
 import { findRetryProblem } from '../run/findRetryProblem';
 import { hasExceededTimeout } from '../run/runTime';
 import { describeEmergencyStop } from './stop';
-import { listGatesWithChangedSteps } from '../gate/gateStates';
+import {
+  hasChangedAfterApproval,
+  listChangesAfterApproval,
+} from '../gate/gateStates';
 import { formatStepNames } from '../formatStepNames';
 import { listFailuresAfterDecision } from '../run/listFailuresAfterDecision';
 import { wasStoppedOutside } from './phase';
@@ -57,19 +61,21 @@ export function findFailureReason(
   const { kind } = observed;
   if (kind.allowsArgoCommands && wasStoppedOutside(observed))
     return problem('Stopped', 'The run was stopped outside Backstage');
-  const [replaced] = listGatesWithChangedSteps(observed);
+  const replaced = listChangesAfterApproval(observed).find(
+    ({ what }) => what === 'steps',
+  );
   if (replaced && kind.hasFixedSteps)
     return problem(
       'PipelineChanged',
-      `The run was stopped because its steps changed after the approval at the gate ${replaced.name}`,
+      `The run was stopped because its steps changed after the approval at the gate ${replaced.gate.name}`,
     );
-  const changed = gates.find(
-    ({ state, evidenceChanged }) => state === 'Approved' && evidenceChanged,
-  );
+  const changed = gates.find(hasChangedAfterApproval);
   if (changed)
     return problem(
       'EvidenceChanged',
-      `The run was stopped because its evidence changed after the approval at the gate ${changed.name}`,
+      observed.run?.shutdown
+        ? `The run was stopped because its evidence changed after the approval at the gate ${changed.name}`
+        : describeChangeAfterApproval(changed),
     );
   const retryProblem =
     observed.kind.enforcesLimits && observed.run?.shutdown && !observed.stop

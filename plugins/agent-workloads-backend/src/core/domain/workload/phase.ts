@@ -3,6 +3,7 @@ import { wasInterrupted } from '../argo/nodes/wasInterrupted';
 import type { Run } from '../run/Run';
 import type { ObservedWorkload } from './observed';
 import {
+  hasChangedAfterApproval,
   isApprovalFinal,
   isNodeRunning,
   isRunRejected,
@@ -58,6 +59,11 @@ export function wasStoppedOutside(observed: ObservedWorkload): boolean {
   return (
     Boolean(observed.run?.shutdown) &&
     !observed.stop &&
-    !isRunRejected(observed)
+    !isRunRejected(observed) &&
+    !observed.gates.some(
+      gate =>
+        gate.state === 'ended' &&
+        (gate.outputsChanged || hasChangedAfterApproval(gate.record)),
+    )
   );
 }

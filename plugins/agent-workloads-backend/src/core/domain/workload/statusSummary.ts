@@ -4,6 +4,7 @@ import type {
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
+  describeChangeAfterApproval,
   describeEvidenceChange,
   buildEvidenceChangedCondition,
 } from './gates/changedEvidence';
@@ -34,7 +35,8 @@ import {
 import {
   isOpenGate,
   type ObservedGate,
-  listGatesWithChangedSteps,
+  hasChangedAfterApproval,
+  listChangesAfterApproval,
   findRejection,
 } from '../gate/gateStates';
 import { assertNever } from '../assertNever';
@@ -73,7 +75,7 @@ export function buildStatusSummary(
   const failure = findFailureReason(observed, snapshot);
   const message = buildStatusMessage(observed, snapshot, failure);
   const later = describeLaterFailures(observed, snapshot.gates, failure);
-  const undone = describeUndoneDecision(observed, snapshot.gates);
+  const undone = describeUndoneDecision(observed, snapshot);
   const difference = [undone, later].filter(Boolean).join('. ');
   const addition =
     difference ||
@@ -116,8 +118,11 @@ export function buildStatusSummary(
 /** Names a gate at which the run went against what people had decided, so that it doesn't read as plainly completed. */
 function describeUndoneDecision(
   { gates }: ObservedWorkload,
-  records: readonly WorkloadGate[],
+  { phase, gates: records }: StatusSnapshot,
 ): string | undefined {
+  const changed = records.find(hasChangedAfterApproval);
+  if (changed && phase === 'Completed')
+    return describeChangeAfterApproval(changed);
   const undone = records.find(
     ({ state, nodeId }) =>
       state === 'Bypassed' &&
@@ -271,25 +276,29 @@ function describeCompletion(
 }
 
 function buildTamperedCondition(observed: ObservedWorkload): NewCondition[] {
-  const found = [
+  const changes = listChangesAfterApproval(observed);
+  const ignored = [
     ...observed.tampered,
     ...observed.gates.flatMap(gate => gate.tampered),
-    ...listGatesWithChangedSteps(observed).map(
-      ({ name }) =>
-        `somebody changed the steps of the run after the approval at gate ${name}`,
-    ),
-  ];
-  if (found.length === 0) return [];
-  return [
-    {
-      type: 'GateTampered',
-      status: 'True',
-      reason: 'SealBroken',
-      message: `These records weren't written by Backstage, so they are ignored: ${found.join(
-        '; ',
-      )}`,
-    },
-  ];
+    ...changes
+      .filter(({ what }) => what === 'steps')
+      .map(
+        ({ gate }) =>
+          `somebody changed the steps of the run after the approval at gate ${gate.name}`,
+      ),
+  ].join('; ');
+  const replaced = changes.find(({ what }) => what === 'outputs');
+  const message = [
+    replaced &&
+      `An output or an answer that was approved at gate ${replaced.gate.name} has been replaced, and a later step may have used the new value`,
+    ignored &&
+      `These records weren't written by Backstage, so they are ignored: ${ignored}`,
+  ]
+    .filter(Boolean)
+    .join('. ');
+  if (!message) return [];
+  const reason = ignored ? 'SealBroken' : 'OutputsChanged';
+  return [{ type: 'GateTampered', status: 'True', reason, message }];
 }
 
 function buildStatusMessage(

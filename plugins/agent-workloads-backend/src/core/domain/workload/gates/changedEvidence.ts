@@ -48,6 +48,13 @@ export function buildEvidenceChangedCondition(
   ];
 }
 
+/** The status message for a run that ended by itself, before the controller could terminate it. */
+export function describeChangeAfterApproval({
+  name,
+}: Pick<WorkloadGate, 'name'>): string {
+  return `The evidence changed after the approval at the gate ${name}. Check what the later steps did`;
+}
+
 /** The status message for a gate whose evidence changed. */
 export function describeEvidenceChange(
   { name }: Pick<WorkloadGate, 'name'>,

@@ -4,7 +4,9 @@ import type { WorkloadSeals, VerifiedGate } from '../seals/WorkloadSeals';
 import type { ObservedGate, InheritedOutcome } from '../../gate/gateStates';
 import type { ArgoNode } from '../../argo/types';
 import type { NodeResolution } from '../../gate/resolution';
+import { haveOutputsChanged } from '../../gate/outputDigests';
 import { pickRevisedFields } from '../../gate/revision';
+import { isFromBeforeRetry } from '../externalRun';
 
 interface Options {
   /** Gate records of the workload, from all attempts. */
@@ -69,13 +71,32 @@ function classifyRecordedGate(
   };
   if (!trusted) return { ...gate, state: 'forged', node, resolution };
   if (!node) return { ...gate, state: 'missing', resolution };
-  if (node.phase !== 'Running')
-    return { ...gate, state: 'ended', node, resolution };
+  if (node.phase !== 'Running') {
+    const outputsChanged =
+      nodeResolution !== undefined &&
+      haveApprovedOutputsChanged(options, verified, node);
+    return { ...gate, state: 'ended', node, resolution, outputsChanged };
+  }
   const open = { ...gate, node, actionRecords: [], otherGates: [] };
   if (!resolution) return { ...open, state: 'waiting' };
   return resolution.state === 'Approved' && record.state === 'Approved'
     ? { ...open, state: 'executing', resolution }
     : { ...open, state: 'resolving', resolution };
+}
+
+/** False for an approval of an older release, which has no digests, and after a retry, which may run steps again. */
+function haveApprovedOutputsChanged(
+  { run, seals }: Options,
+  { record, resolution }: VerifiedGate,
+  node: ArgoNode,
+): boolean {
+  if (!run || !resolution || node.phase !== 'Succeeded') return false;
+  if (isFromBeforeRetry(node, run)) return false;
+  const digests = seals.readApprovedOutputs(record, resolution);
+  return (
+    digests !== undefined &&
+    haveOutputsChanged(run, record, resolution, digests)
+  );
 }
 
 function readNodeResolution(

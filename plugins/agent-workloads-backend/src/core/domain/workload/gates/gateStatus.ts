@@ -28,6 +28,7 @@ import {
   type WaitingGate,
 } from '../../gate/gateStates';
 import { getNextRecordTime } from '../../gate/deadlines';
+import { computeOutputDigests } from '../../gate/outputDigests';
 import { withAllowedBefore } from '../../gate/seenVerdicts';
 import { findTerminalState } from './findTerminalState';
 
@@ -71,13 +72,16 @@ function updateGateRecord(
     const isOvertaken =
       end.state === 'Cancelled' ||
       (observed.kind.allowsArgoCommands && end.state === 'Bypassed');
+    const hasChanged =
+      gate.state === 'executing'
+        ? gate.check?.kind === 'changed'
+        : gate.state === 'ended' && gate.outputsChanged;
     return {
       ...before,
       ...(resolution && !isOvertaken && { resolution }),
       state: end.state,
       reason: truncate(stripTimedOutPrefix(end.reason), 512),
-      ...(gate.state === 'executing' &&
-        gate.check?.kind === 'changed' && { evidenceChanged: true }),
+      ...(hasChanged && { evidenceChanged: true }),
       resolvedAt:
         end.at ??
         (record.state === 'Approved' ? record.resolvedAt : undefined) ??
@@ -90,6 +94,7 @@ function updateGateRecord(
     evidenceChanged: wasChanged,
     problem: previousProblem,
     resolution: _resolution,
+    approvedOutputs: _approvedOutputs,
     reason: _reason,
     resolvedAt: _resolvedAt,
     extension,
@@ -104,6 +109,8 @@ function updateGateRecord(
   const problem = getEvidenceProblem(check, previousProblem);
   const policy = mergePolicyReport(record, verdict);
   const resolution = computeResolution(observed, gate);
+  const approvedOutputs =
+    resolution && recordApprovedOutputs(observed, gate, resolution);
   const nothingFound = getEmptyProposalSummary(check, observed.usage);
   return {
     ...rest,
@@ -116,6 +123,7 @@ function updateGateRecord(
     ...(changed && { evidenceChanged: true }),
     ...(problem !== undefined && { problem: truncate(problem, 512) }),
     ...(resolution && { resolution }),
+    ...(approvedOutputs && { approvedOutputs }),
     ...(nothingFound && {
       nothingFound: observed.seals.sealNothingFound(record, nothingFound),
     }),
@@ -154,6 +162,24 @@ function sealOutcome(
     }),
     at: toKubeTimestamp(getNextRecordTime(decisions, observed.now)),
   });
+}
+
+/**
+ * Takes the digests once, from the version of the run whose evidence led to the approval. An environment needs none,
+ * because its steps have no token.
+ */
+function recordApprovedOutputs(
+  { run, seals, kind }: ObservedWorkload,
+  gate: ObservedGate,
+  resolution: RecordedResolution,
+): WorkloadGate['approvedOutputs'] {
+  if (!kind.usesConnection || resolution.state !== 'Approved') return undefined;
+  if (gate.state === 'opening') return undefined;
+  if (gate.state !== 'waiting') return gate.record.approvedOutputs;
+  const digests = run && computeOutputDigests(run, gate.record, resolution);
+  return digests
+    ? seals.sealApprovedOutputs(gate.record, resolution, digests)
+    : undefined;
 }
 
 /** Why nobody can approve. Keeps the previous problem if this reconcile could not check the evidence. */

@@ -26,6 +26,7 @@ const IS_FIXED = {
   escalation: false,
   extension: false,
   revision: false,
+  approvedOutputs: false,
   artifactDigests: false,
   configDigest: false,
   nothingFound: false,
