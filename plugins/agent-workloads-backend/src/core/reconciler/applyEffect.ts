@@ -84,6 +84,9 @@ export async function applyEffect(
       return undefined;
     case 'archive':
       await archiveAttempt(history, context);
+      // Other gates rely on the archive for their newer runs.
+      if (observed.kind.usesConnection)
+        ports.execution.restores.advanceSoon(observed.cluster);
       return undefined;
     case 'addFinalizer':
       await store.setFinalizers(

@@ -39,6 +39,8 @@ interface Row {
 
 /** Also reveals restores that lost no action, but e.g. requests or objections. */
 const HEARTBEAT_MS = 15_000;
+/** The writes of this time share one advance of the marker. */
+const ADVANCE_DELAY_MS = 1_000;
 const MAX_TRIES = 8;
 
 /**
@@ -53,6 +55,8 @@ export class RestoreGuard {
   /** By cluster: the last restore that the listeners know of. */
   readonly #announced = new Map<string, string>();
   readonly #listeners = new Set<(cluster: string) => void>();
+  /** By cluster: cancels the advance that is due. */
+  readonly #due = new Map<string, () => void>();
   #stops: Array<() => void> = [];
 
   constructor(options: Options) {
@@ -60,22 +64,35 @@ export class RestoreGuard {
   }
 
   start(): void {
-    const { clusters, clock, logger } = this.#options;
-    this.#stops = clusters.map(({ store: { name: cluster } }) =>
-      repeat(clock, HEARTBEAT_MS, () =>
-        this.record(cluster, async () => true).catch(error =>
-          logger.warn('Failed to advance the restore marker', {
-            cluster,
-            error: getErrorMessage(error),
-          }),
-        ),
-      ),
+    const { clusters, clock } = this.#options;
+    this.#stops = clusters.map(({ store }) =>
+      repeat(clock, HEARTBEAT_MS, () => this.#beat(store.name)),
     );
   }
 
   async stop(): Promise<void> {
-    this.#stops.forEach(stop => stop());
+    [...this.#stops.splice(0), ...this.#due.values()].forEach(stop => stop());
+    this.#due.clear();
     await Promise.allSettled(this.#lastWrite.values());
+  }
+
+  /** Advances the marker within a second, so that the loss of what was just written is noticed. Nothing waits for it. */
+  advanceSoon(cluster: string): void {
+    if (this.#stops.length === 0 || this.#due.has(cluster)) return;
+    const cancel = this.#options.clock.schedule(() => {
+      this.#due.delete(cluster);
+      void this.#beat(cluster);
+    }, ADVANCE_DELAY_MS);
+    this.#due.set(cluster, cancel);
+  }
+
+  #beat(cluster: string): Promise<unknown> {
+    return this.record(cluster, async () => true).catch(error =>
+      this.#options.logger.warn('Failed to advance the restore marker', {
+        cluster,
+        error: getErrorMessage(error),
+      }),
+    );
   }
 
   /** Calls the listener after a restore, whichever replica detected it. Returns a function that unsubscribes. */
