@@ -110,6 +110,19 @@ references-and-lists:
         main: { $ref: '#/definitions/disk', default: { name: root } }
         zones: { type: array, items: { type: string }, default: [a, b] }
 
+lists-with-a-minimum:
+  values: [{}, { zones: [b, c] }, { ports: [{}, { number: 443 }] }]
+  pages:
+    - required: [zones]
+      properties:
+        zones: { type: array, minItems: 1, items: { type: string, default: a } }
+        ports:
+          type: array
+          minItems: 2
+          items:
+            type: object
+            properties: { number: { type: integer, default: 80 } }
+
 alternatives-and-constants:
   values:
     [

@@ -99,3 +99,15 @@ it.each(
     expect.soft(atGate, JSON.stringify({ values, checked })).toEqual(inCreate);
   }
 });
+
+it('leaves a list with minItems omitted, where Create waits for a person to fill in its blank row', async () => {
+  const zones = { type: 'array', minItems: 1, items: { type: 'string' } };
+  const pages = [{ properties: { zones } }];
+  const values = {};
+  expect(await window.submitForm(JSON.stringify({ pages, values }))).toBe(
+    'null',
+  );
+  expect(
+    checkInput({ ...MARKS, title: '', input: {}, form: pages }, { values }),
+  ).toEqual({ values: {}, warnings: [] });
+});

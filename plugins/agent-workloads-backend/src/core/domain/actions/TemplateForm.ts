@@ -14,6 +14,7 @@ import {
   expandBranches,
   type Schema,
 } from './formFields';
+import { omitInvalidLists } from './omitInvalidLists';
 import { resolvePages } from './resolvePages';
 import { findUnknownValues } from './unknownValues';
 
@@ -121,7 +122,11 @@ function fillDefaults(
       ...values,
       ...utils.getDefaultFormState(page, values),
     };
-    const next = JSON.parse(JSON.stringify(preserveGivenValues(given, filled)));
+    const next = omitInvalidLists(utils, page, {
+      given,
+      before: values,
+      filled: JSON.parse(JSON.stringify(preserveGivenValues(given, filled))),
+    });
     if (deepEquals(next, values)) return next;
     values = next;
   }
