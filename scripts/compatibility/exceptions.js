@@ -15,7 +15,7 @@ const EXCEPTIONS = [
     change:
       'c36184e4: AgentWorkload v1alpha1 > status > gates[] > doneBefore now has the pattern ^[-1-9a-zA-Z]+$',
     reason:
-      'New letters say what is only alike. Programs read the actions of a gate from the new route.',
+      'It accepts every earlier value. The new capital letters mark actions that are only alike.',
   },
   {
     change:
@@ -31,13 +31,13 @@ const EXCEPTIONS = [
     change:
       '0a21568: templates/pipeline-environment/template.yaml > allowedHosts now has the pattern ^[\\s,]*(([-a-zA-Z0-9.]+|\\[[0-9a-fA-F:.]+\\]):[1-9][0-9]{0,4}([\\s,]+|$))*$',
     reason:
-      'It refuses only what the task refused, and ports that start with 0.',
+      'It refuses only what the task refused, and ports that start with 0, which no request of a step ever matched.',
   },
   {
     change:
       'c36184e4: templates/pipeline-environment/template.yaml > allowedHosts now has the pattern ^[\\s,]*(([-a-zA-Z0-9.]+|\\[[0-9a-fA-F:.]+\\]):[1-9][0-9]{0,4}([\\s,]+|$))*$',
     reason:
-      'It refuses only what the task refused, and ports that start with 0.',
+      'It refuses only what the task refused, and ports that start with 0, which no request of a step ever matched.',
   },
   {
     change:
@@ -61,18 +61,19 @@ const EXCEPTIONS = [
     reason:
       "It refuses only the new Secret with LiteLLM's master key, which no step may read.",
   })),
-  ...['0a21568', 'c36184e4', '15110028'].flatMap(release => [
-    {
-      change: `${release}: templates/new-pipeline/template.yaml > parameters[] > choices now has the pattern ^(?!\\s*(?=.*, )(.*, )?([0-9]+,[0-9]+(%| [^0-9\\s,])|[1-9][0-9]*,0[0-9]{2}).*\\s*$)(?=[\\s\\S]*[^\\s,])((?!\\{\\{)[\\s\\S])*$`,
-      reason:
-        'It refuses only texts without a choice, and lists whose commas cut a number, as in "0,5 %, 1 %" or "500, 1,000".',
-    },
-    {
-      change: `${release}: templates/pipeline-environment/template.yaml > memory now has the pattern ^(?=.*[1-9])([0-9]+(\\.[0-9]+)?(k|Ki|M|Mi|G|Gi|T|Ti)|[0-9]{9,}(\\.[0-9]+)?)$`,
-      reason:
-        'It refuses only 0, and less than 100 MB without a unit, e.g. 24. Nothing runs in them.',
-    },
-  ]),
+  ...[
+    ...['0a21568', 'c36184e4', '15110028', '4aff8503'],
+    ...['47d01907', '0723820a', '24e77f59', '4f77c68f', '964efdf1'],
+  ].map(release => ({
+    change: `${release}: templates/new-pipeline/template.yaml > parameters[] > choices now has the pattern ^(?=[\\s\\S]*[^\\s,])((?!\\{\\{)[\\s\\S])*$`,
+    reason:
+      'Beyond the tags that every release refused, it refuses only texts without a choice, such as ",".',
+  })),
+  ...['0a21568', 'c36184e4', '15110028'].map(release => ({
+    change: `${release}: templates/pipeline-environment/template.yaml > memory now has the pattern ^(?=.*[1-9])([0-9]+(\\.[0-9]+)?(k|Ki|M|Mi|G|Gi|T|Ti)|[0-9]{9,}(\\.[0-9]+)?)$`,
+    reason:
+      'It refuses only 0, and less than 100 MB without a unit, e.g. 24. Nothing runs in them.',
+  })),
   ...['0a21568', 'c36184e4', '15110028'].flatMap(release =>
     ['gitProvider', 'allowedRepositories'].map(field => ({
       change: `${release}: templates/pipeline-environment/template.yaml now needs ${field}`,
@@ -121,7 +122,7 @@ const EXCEPTIONS = [
     ].map(change => ({
       change: `${release}: templates/${change}`,
       reason:
-        'Only the sample data has that group. The forms now start with defaults.approvers, and no task needs the field that did not before.',
+        'The field is optional. Without it, the task takes defaults.approvers, or this group if app-config names nobody.',
     })),
   ),
 ];

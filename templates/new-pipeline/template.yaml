@@ -12,7 +12,7 @@ spec:
     buttonLabels: { createButtonText: Apply }
   parameters:
     - title: Settings
-      required: [name, title, owner, cluster, namespace, propose, act, mode, approvers, requiredApprovals, delivery]
+      required: [name, title, owner, cluster, namespace, propose, act, mode, requiredApprovals, delivery]
       # AgentWorkloadForm groups the fields into collapsible sections. A Backstage app that hasn't registered this field
       # extension shows them as one flat form.
       ui:field: AgentWorkloadForm
@@ -230,9 +230,8 @@ spec:
                         type: string
                         maxLength: 1000
                         # A single line of choices is split at commas, because older links prefill this form that way.
-                        # The pattern refuses a line in which that would cut numbers apart, such as "0,5 %, 1,0 %" or
-                        # "1,000, 2,000".
-                        pattern: '^(?!\s*(?=.*, )(.*, )?([0-9]+,[0-9]+(%| [^0-9\s,])|[1-9][0-9]*,0[0-9]{2}).*\s*$)(?=[\s\S]*[^\s,])((?!\{\{)[\s\S])*$'
+                        # The task warns if that may cut numbers apart, as in "0,5 %, 1,0 %".
+                        pattern: '^(?=[\s\S]*[^\s,])((?!\{\{)[\s\S])*$'
                         errorMessage: { pattern: 'Enter one choice per line, without {{.' }
                         ui:widget: textarea
                         ui:options: { rows: 3 }
@@ -301,6 +300,8 @@ spec:
         unattended: { type: boolean, ui:widget: hidden, ui:backstage: { review: { show: false } } }
         draft: { type: 'null', ui:field: AgentWorkloadDraft, ui:backstage: { review: { show: false } } }
       dependencies:
+        # A client that omits `approvers` gets the platform's default. "Update all" must not set that unnoticed.
+        unattended: [approvers]
         delivery:
           oneOf:
             - properties:
@@ -325,6 +326,7 @@ spec:
         cluster: ${{ parameters.cluster }}
         namespace: ${{ parameters.namespace }}
         owner: ${{ parameters.owner }}
+        parameters: ${{ parameters.parameters }}
     - id: render
       name: Write the pipeline
       action: fetch:template
@@ -343,7 +345,7 @@ spec:
           act: ${{ parameters.act }}
           parameters: ${{ parameters.parameters }}
           mode: ${{ parameters.mode }}
-          approvers: ${{ parameters.approvers }}
+          approvers: ${{ parameters.approvers or steps.values.output.defaultApprovers }}
           requiredApprovals: ${{ parameters.requiredApprovals }}
           runUsd: ${{ parameters.runUsd }}
           runTokens: ${{ parameters.runTokens }}
@@ -437,7 +439,10 @@ spec:
           {% else %}
           You don't have permission to launch workloads here. Ask the environment's owner, **${{ steps.apply.output.environmentOwner }}**.
           {% endif %}
-          {% for problem in steps.apply.output.problems %}
+          {% for warning in steps.values.output.warnings %}
+          - ${{ warning }}
+          {%- endfor %}
+          {%- for problem in steps.apply.output.problems %}
           - ${{ problem.message }}
           {%- endfor %}
       - title: Manifest
@@ -451,6 +456,9 @@ spec:
         if: ${{ parameters.delivery == 'apply' and steps.apply.output.managers != '' }}
         content: |
           ${{ steps.apply.output.managers }} manages **${{ parameters.name }}**, so nothing was changed. Apply this manifest there, for example by committing it to your GitOps repository.
+          {% for warning in steps.values.output.warnings %}
+          - ${{ warning }}
+          {%- endfor %}
 
           ````yaml
           ${{ steps.apply.output.manifest }}
@@ -464,3 +472,6 @@ spec:
           {%- else -%}
           Nothing has been applied yet. The pull request writes the file `${{ steps.git.output.targetPath + "/" if steps.git.output.targetPath else "" }}pipelines/${{ parameters.name }}/pipeline.yaml`. Merge it, and wait until your GitOps tool has applied it.
           {%- endif %}
+          {% for warning in steps.values.output.warnings %}
+          - ${{ warning }}
+          {%- endfor %}

@@ -101,7 +101,10 @@ export const scaffolderModuleAgentWorkloads = createBackendModule({
               parseRepository(config, repoUrl).provider,
           }),
           createLaunchAction(backend),
-          createPipelineValuesAction({ shared }),
+          createPipelineValuesAction({
+            shared,
+            getDefaultApprovers: () => readDefaultApprovers(config),
+          }),
           createPullRequestAction({
             ...backend,
             config,

@@ -147,14 +147,6 @@ describe('the form of templates/new-pipeline', () => {
       },
     ],
     [
-      'commas that could belong to numbers',
-      { parameters: [{ name: 'x', type: 'choice', choices: '0,5 %, 1,0 %' }] },
-    ],
-    [
-      'commas between thousands',
-      { parameters: [{ name: 'x', type: 'choice', choices: '500, 1,000' }] },
-    ],
-    [
       'a question without choices',
       { parameters: [{ name: 'x', type: 'choice', choices: ' ,\n' }] },
     ],
@@ -163,11 +155,66 @@ describe('the form of templates/new-pipeline', () => {
     expect(isAllowed({ ...ANSWERS, ...change })).toBe(false);
   });
 
+  it('needs no approvers, unless nobody reviews the change', () => {
+    const { approvers: _, ...answers } = ANSWERS;
+    expect(isAllowed(answers)).toBe(true);
+    expect(isAllowed({ ...answers, unattended: true })).toBe(false);
+    expect(isAllowed({ ...ANSWERS, unattended: true })).toBe(true);
+  });
+
+  it.each([
+    [
+      ['group:default/risk', 'user:default/ann'],
+      ['group:default/risk', 'user:default/ann'],
+    ],
+    [[], ['group:default/approvers']],
+  ])(
+    'with defaults.approvers %j, has the default approvers %j',
+    async (configured, expected) => {
+      const output = jest.fn();
+      await createPipelineValuesAction({
+        shared: new Map(),
+        getDefaultApprovers: () => configured,
+      }).handler({
+        ...createMockActionContext({ input: { cluster: ANSWERS.cluster } }),
+        output,
+      });
+      expect(output).toHaveBeenCalledWith('defaultApprovers', expected);
+    },
+  );
+
+  it.each([
+    ['0,5 %, 1,0 %', 1],
+    ['500, 1,000', 1],
+    ['1,2 or more, none', 1],
+    ['0,5 %\n1,0 %, net', 0],
+    ['1,2,3', 0],
+    ['small, large', 0],
+  ])('accepts the choices %j, with %i warnings', async (choices, count) => {
+    const parameters = [{ name: 'size', type: 'choice', choices }];
+    expect(isAllowed({ ...ANSWERS, parameters })).toBe(true);
+    const output = jest.fn();
+    await createPipelineValuesAction({ shared: new Map() }).handler({
+      ...createMockActionContext({
+        input: { cluster: ANSWERS.cluster, parameters },
+      }),
+      output,
+    });
+    expect(output).toHaveBeenCalledWith(
+      'warnings',
+      Array(count).fill(expect.stringContaining('choices of size were split')),
+    );
+  });
+
   it('asks for every value that it renders with, except for the platform’s rules', () => {
     const asked = template.spec.parameters.flatMap(
       ({ properties }: JsonObject) => Object.keys(properties ?? {}),
     );
-    const { platform, ...values } = template.spec.steps[1].input.values;
+    const { platform, approvers, ...values } =
+      template.spec.steps[1].input.values;
+    expect(approvers).toBe(
+      '${{ parameters.approvers or steps.values.output.defaultApprovers }}',
+    );
     expect(platform).toBe('${{ steps.values.output.platform }}');
     for (const key of Object.keys(values)) {
       expect(asked).toContain(key);
@@ -261,6 +308,7 @@ describe('what templates/new-pipeline makes', () => {
       '0,5 %\n1,0 %, net \r\n\n2,5 %\n',
       ['0,5 %', '1,0 %, net', '2,5 %'],
     ],
+    ['commas between digits', '1,2 or more, none', ['1', '2 or more', 'none']],
     [
       'the commas of an older link',
       'small, very large,\n',

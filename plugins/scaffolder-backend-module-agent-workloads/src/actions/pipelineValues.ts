@@ -6,12 +6,17 @@ import {
   fillPlaceholders,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { SharedServices } from '../environment/sharedServices';
+import { listChoiceWarnings } from '../pipeline/listChoiceWarnings';
 import { resolveClusterName } from '../support';
 import { examples } from './pipelineValues.examples';
+
+/** The template's own default up to 0.6.0. An environment falls back to it too. */
+const FALLBACK_APPROVERS = ['group:default/approvers'];
 
 /** Reads from app-config what the platform requires of a pipeline's pods. Needs no access to the cluster. */
 export const createPipelineValuesAction = (options: {
   shared: SharedServices;
+  getDefaultApprovers?(): string[];
 }) =>
   createTemplateAction({
     id: 'agent-workload:pipeline:values',
@@ -43,6 +48,29 @@ export const createPipelineValuesAction = (options: {
               "The entity ref of the pipeline's owner, whose name replaces `{owner}` in the platform's labels and annotations. Without it, those that need it are left out.",
             )
             .optional(),
+        parameters: z =>
+          z
+            .array(
+              z
+                .object({
+                  name: z.string().describe("The parameter's name."),
+                  type: z
+                    .string()
+                    .describe('Only `choice` is checked.')
+                    .optional(),
+                  choices: z
+                    .string()
+                    .describe(
+                      'The choices, one per line, or in one line with commas between them.',
+                    )
+                    .optional(),
+                })
+                .passthrough(),
+            )
+            .describe(
+              "The pipeline's parameters, as the form has them. They are only checked for `warnings`.",
+            )
+            .optional(),
       },
       output: {
         platform: z =>
@@ -61,6 +89,18 @@ export const createPipelineValuesAction = (options: {
             })
             .describe(
               'The `labels` and `spec` fields, such as a node selector, that app-config sets for every pipeline in the cluster. Add them to the WorkflowTemplate that your template renders.',
+            ),
+        defaultApprovers: z =>
+          z
+            .array(z.string())
+            .describe(
+              'The entity refs of the approvers for a pipeline whose author names none: `agentWorkloads.defaults.approvers` in app-config, or else `group:default/approvers`.',
+            ),
+        warnings: z =>
+          z
+            .array(z.string())
+            .describe(
+              'Warnings, escaped for Markdown, about choices whose commas may belong to numbers.',
             ),
       },
     },
@@ -86,5 +126,13 @@ export const createPipelineValuesAction = (options: {
           )}, because this step has no namespace or owner. Ask an administrator to update the software template`,
         );
       ctx.output('platform', buildPlatformFields({ ...values, ...filled }));
+      const approvers = options.getDefaultApprovers?.() ?? [];
+      ctx.output(
+        'defaultApprovers',
+        approvers.length > 0 ? approvers : FALLBACK_APPROVERS,
+      );
+      const warnings = listChoiceWarnings(ctx.input.parameters ?? []);
+      for (const warning of warnings) ctx.logger.warn(warning);
+      ctx.output('warnings', warnings);
     },
   });
