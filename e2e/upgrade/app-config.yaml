@@ -14,6 +14,10 @@ catalog:
       rules:
         - allow: [User, Group]
     - type: file
+      target: ../../e2e/upgrade/waitingRerun/org.yaml
+      rules:
+        - allow: [User, Group]
+    - type: file
       target: ../../examples/org/systems.yaml
     - type: file
       target: ../../e2e/upgrade/batches/components.yaml
@@ -31,6 +35,10 @@ catalog:
         - allow: [Template]
     - type: file
       target: ../../templates/pipeline-environment/template.yaml
+      rules:
+        - allow: [Template]
+    - type: file
+      target: ../../templates/argo-namespace/template.yaml
       rules:
         - allow: [Template]
 

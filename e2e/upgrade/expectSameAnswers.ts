@@ -46,6 +46,12 @@ const ONLY_REQUESTS = [
 const isLasting = ({ payload }: Notification) =>
   !payload.title.startsWith('No approver available');
 
+/** Backstage lists the notifications of one millisecond in any order. */
+const compareByAge = (
+  a: Record<'created' | 'id', string>,
+  b: Record<'created' | 'id', string>,
+) => b.created.localeCompare(a.created) || a.id.localeCompare(b.id);
+
 const lasting = (file: string, answer: unknown) =>
   JSON.parse(JSON.stringify(answer ?? null), (key, value) => {
     if (MADE_ANEW.has(key)) return undefined;
@@ -57,7 +63,7 @@ const lasting = (file: string, answer: unknown) =>
     if (key === 'waiting' && Array.isArray(value))
       return value.sort((a, b) => a.code.localeCompare(b.code));
     if (Array.isArray(value?.notifications))
-      return value.notifications.filter(isLasting);
+      return value.notifications.filter(isLasting).sort(compareByAge);
     // Newer versions say more exactly why a run has not ended.
     return value === 'StepRetried' ? 'Running' : value;
   });

@@ -15,6 +15,7 @@ import {
   CONFIG_FILE,
   CONFIG_FROM_0_5,
   CONFIG_FROM_0_6,
+  CONFIG_FROM_0_7,
   prepare,
   settingsFor,
   startProduct,
@@ -57,7 +58,13 @@ async function main(version: string | undefined): Promise<void> {
       settings,
       signal,
       example: false,
-      configs: [CONFIG_FILE, CONFIG_FROM_0_5, CONFIG_FROM_0_6, ...configs],
+      configs: [
+        CONFIG_FILE,
+        CONFIG_FROM_0_5,
+        CONFIG_FROM_0_6,
+        CONFIG_FROM_0_7,
+        ...configs,
+      ],
       onDeath: (failure: Error) => console.error(failure.message),
     });
     try {

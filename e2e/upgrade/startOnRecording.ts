@@ -11,12 +11,13 @@ import {
   CONFIG_FILE,
   CONFIG_FROM_0_5,
   CONFIG_FROM_0_6,
+  CONFIG_FROM_0_7,
   settingsFor,
   startProduct,
   whyMissing,
 } from './product';
 import { unpack } from './recording';
-import { toRelease, UP_TO_0_4, UP_TO_0_5 } from './releases';
+import { toRelease, UP_TO_0_4, UP_TO_0_5, UP_TO_0_6 } from './releases';
 
 const RECORDINGS = join(__dirname, 'recordings');
 /** Of the recordings that don't name theirs. */
@@ -51,6 +52,7 @@ export async function startOnRecording(file: string) {
     CONFIG_FILE,
     ...(UP_TO_0_4.includes(file) ? [] : [CONFIG_FROM_0_5]),
     ...(UP_TO_0_5.includes(file) ? [] : [CONFIG_FROM_0_6]),
+    ...(UP_TO_0_6.includes(file) ? [] : [CONFIG_FROM_0_7]),
     ...(whyMissing(release) ? [] : [unpackReleasedTemplate(release, dataDir)]),
   ];
   await claimPlace(settings);

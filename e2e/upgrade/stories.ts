@@ -1,14 +1,17 @@
 import type { EmbeddedApi } from '../browser/EmbeddedApi';
 import { runRefunds } from '../browser/refunds';
 import { isWaiting, refOf, type People } from '../Person';
+import { createArgoNamespace } from './argoNamespace/story';
 import { startBatches } from './batches/story';
 import { useUpBudget } from './budget/story';
+import { runWithOtherValues } from './changedValues/story';
 import { completeUntilRemoved } from './cleanedUp/story';
 import { startConnectedRuns } from './connectedRuns/story';
 import { failCronRun } from './cronRun/story';
 import { stopPipeline } from './emergencyStop/story';
 import { SITE_URL } from './ExternalServer';
 import { failAfterApproval } from './failedRuns/story';
+import { breakCronWorkflow } from './failingCron/story';
 import type { SentSchedule } from './formSchedule/story';
 import { holdApproval } from './heldApproval/story';
 import {
@@ -20,6 +23,7 @@ import {
   requestOf,
 } from './launch';
 import { createOlderEnvironment } from './olderEnvironment/story';
+import { createOrdersNamespace } from './ordersNamespace';
 import { shareStepName } from './parallelSteps/story';
 import { pauseTemplates } from './pausedTemplates/story';
 import {
@@ -34,12 +38,14 @@ import { LAST_BEFORE_OPA, usePolicies } from './policies/story';
 import { watchPlans } from './priceBaseline/story';
 import { approveProductionOnce } from './productionGate/story';
 import { trackPullRequests } from './pullRequests/story';
+import { startReadOnlyRuns } from './readOnlyConnection/story';
 import { createRequests, failWebhook } from './requests';
 import { sealWithOldKey } from './retiredKey/story';
 import { drawSpotChecks } from './spotChecks/story';
 import { approveStartOnce } from './startGate/story';
 import { submitForms } from './submitForms';
 import { watchTexts } from './textBaseline/story';
+import { requestRerun } from './waitingRerun/story';
 import { requestRetry } from './waitingRetry/story';
 
 const APPROVERS = 'group:default/approvers';
@@ -271,6 +277,7 @@ export async function tellStories(
   { appUrl, shop, version }: Record<'appUrl' | 'shop' | 'version', string>,
 ): Promise<{ sentSchedule: SentSchedule }> {
   await makePipelines(people, cluster);
+  await createOrdersNamespace(people, cluster);
   await changePolicy(people);
   await makeSchedules(people);
   // No pipeline has this name.
@@ -293,8 +300,13 @@ export async function tellStories(
       approveStartOnce,
       requestRetry,
       failCronRun,
+      runWithOtherValues,
+      breakCronWorkflow,
+      startReadOnlyRuns,
+      createArgoNamespace,
       ...(version === LAST_BEFORE_OPA ? [usePolicies] : []),
     ].map(tell => tell(people, cluster)),
+    requestRerun(people, appUrl),
     ...Object.entries(STORIES).map(([name, tell]) => tell(people, name)),
   ]);
   const sentSchedule = await submitForms(people, appUrl);

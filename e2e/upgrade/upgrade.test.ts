@@ -5,14 +5,17 @@ import {
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { isWaiting, refOf, type People, type Person } from '../Person';
 import { readAnswers } from './answers';
+import { describeArgoNamespace } from './argoNamespace/describeArgoNamespace';
 import { describeBatches } from './batches/describeBatches';
 import { describeBudget } from './budget/describeBudget';
+import { describeChangedValues } from './changedValues/describeChangedValues';
 import { describeCleanedUp } from './cleanedUp/describeCleanedUp';
 import { describeConnectedRuns } from './connectedRuns/describeConnectedRuns';
 import { describeCronRun } from './cronRun/describeCronRun';
 import { describeEmergencyStop } from './emergencyStop/describeEmergencyStop';
 import { expectSameAnswers } from './expectSameAnswers';
 import { describeFailedRuns } from './failedRuns/describeFailedRuns';
+import { describeFailingCron } from './failingCron/describeFailingCron';
 import { describeFormSchedule } from './formSchedule/describeFormSchedule';
 import { describeGeneratedPipeline } from './generatedPipeline/describeGeneratedPipeline';
 import { describeReleasedForm } from './generatedPipeline/describeReleasedForm';
@@ -28,12 +31,15 @@ import { UPGRADED_RELEASES } from './product';
 import { describeProductionGate } from './productionGate/describeProductionGate';
 import { describePullRequests } from './pullRequests/describePullRequests';
 import { readLog } from './readLog';
+import { describeReadOnlyConnection } from './readOnlyConnection/describeReadOnlyConnection';
+import { refreshGroups } from './refreshGroups';
 import {
   BEFORE_0_3,
   BEFORE_0_4,
   FIRST,
   UP_TO_0_4,
   UP_TO_0_5,
+  UP_TO_0_6,
   WITHOUT_REQUESTS,
   WITHOUT_STOPS,
   WITHOUT_STORED_DEFAULTS,
@@ -49,6 +55,7 @@ import { describeSpotChecks } from './spotChecks/describeSpotChecks';
 import { describeStartGate } from './startGate/describeStartGate';
 import { startOnRecording, type Product } from './startOnRecording';
 import { describeTextBaseline } from './textBaseline/describeTextBaseline';
+import { describeWaitingRerun } from './waitingRerun/describeWaitingRerun';
 import { describeWaitingRetry } from './waitingRetry/describeWaitingRetry';
 
 const RECORDINGS = UPGRADED_RELEASES.map(release => `${release}.tar.br`);
@@ -77,6 +84,7 @@ describe.each(RECORDINGS)('the data of %s', file => {
   let product: Product;
   beforeAll(async () => {
     product = await startOnRecording(file);
+    await refreshGroups(product.people);
   });
   afterAll(() => product?.stop());
 
@@ -333,6 +341,13 @@ describe.each(RECORDINGS)('the data of %s', file => {
     describeWaitingRetry(getPeople);
     describeCronRun(getPeople);
     describeOlderEnvironment(() => product);
+  }
+  if (!UP_TO_0_6.includes(file)) {
+    describeWaitingRerun(() => product);
+    describeChangedValues(getPeople);
+    describeFailingCron(() => product);
+    describeReadOnlyConnection(() => product);
+    describeArgoNamespace(getPeople);
   }
   if (file.startsWith(LAST_BEFORE_OPA)) describePolicies(getPeople);
   if (file === FIRST)

@@ -16,11 +16,12 @@ export const HALF_APPROVED = 'half-approved-plan';
 export async function findOutsideRun(
   { client }: Person,
   workflow: string,
+  place = CONNECTED,
 ): Promise<WorkloadRef> {
   for (;;) {
-    const { items } = await client.listWorkloads(CONNECTED);
+    const { items } = await client.listWorkloads(place);
     const run = items.find(one => one.external?.workflowName === workflow);
-    if (run) return { ...CONNECTED, name: run.name };
+    if (run) return { ...place, name: run.name };
     await sleep(500);
   }
 }
