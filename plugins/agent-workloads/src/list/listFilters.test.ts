@@ -83,6 +83,7 @@ describe('toListQuery', () => {
 
   it('asks for nothing that is not filtered', () => {
     expect(JSON.parse(JSON.stringify(toListQuery(NO_FILTERS, NOW)))).toEqual({
+      sort: '-began',
       limit: 25,
     });
   });

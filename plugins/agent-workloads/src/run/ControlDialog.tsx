@@ -119,7 +119,7 @@ export const ControlDialog = (props: {
       onClose={onClose}
     >
       {isOpen && [...effects].map(key => <div key={key}>{t(key)}</div>)}
-      {isOpen && action === 'runAgain' && keepsValues && (
+      {isOpen && action === 'runAgain' && keepsValues && !inputs.isRefused && (
         <RunAgainChecks runs={runs} getName={getName} />
       )}
       {isOpen && displayed && action === 'runAgain' && (

@@ -150,6 +150,7 @@ describe('a job whose attempts had different values', () => {
 
     const parameters = [
       { name: 'env', value: 'staging' },
+      { name: 'password', value: '' },
       { name: 'region', value: 'changed-default' },
       { name: 'added', value: 'yes' },
     ];
@@ -169,7 +170,7 @@ describe('a job whose attempts had different values', () => {
     await job.forget();
     expect(await copy(3)).toEqual({
       parameters: {},
-      omitted: ['env', 'region', 'added'].map(name => ({
+      omitted: ['env', 'password', 'region', 'added'].map(name => ({
         name,
         reason: 'Hidden',
       })),

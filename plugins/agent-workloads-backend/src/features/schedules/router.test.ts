@@ -682,6 +682,16 @@ describe('GET /schedules', () => {
     expect(body.items).toMatchObject([
       { running: 2, lastRun: { state: 'Completed' } },
     ]);
+
+    const rerun = aScheduled('2026-11-20T06:00Z', 'Failed');
+    const startedAt = '2026-11-23T12:09:00Z';
+    api.store.put({
+      ...rerun,
+      status: { ...rerun.status, attempt: 2, startedAt },
+    });
+    expect((await get(BASE)).body.items).toMatchObject([
+      { lastRun: { state: 'Failed', beganAt: startedAt } },
+    ]);
   });
 
   it('hides schedules whose workloads the caller may not read', async () => {
