@@ -282,6 +282,7 @@ export { findLocalS3Service } from './domain/pipeline/findLocalS3Service';
 export type { WorkloadIdentity } from './api/gates/withReplacement';
 export { previewNewerRuns } from './api/gates/listNewerRuns';
 export { showParameterChanges } from './api/workloads/showParameters';
+export { hasChangedAfterApproval } from './domain/gate/gateStates';
 export { computeNextValues } from './api/workloads/nextValues';
 export type { Lineage } from './domain/workload/lineage';
 export { readAuthors, listAttemptAuthors } from './domain/gate/authors';

@@ -240,6 +240,18 @@ describe('the decisions about the failed attempt', () => {
     ).toContain('stopped before it began');
   });
 
+  it('refuses a run in which an approved output was replaced', () => {
+    const gate = { ...aGate(), state: 'Approved', evidenceChanged: true };
+    const record = { attempt: 1, spec: {}, status: { gates: [gate] } };
+    expect(
+      findAttemptRefusal(
+        { metadata: {}, spec: {} } as Workflow,
+        record as Parameters<typeof findAttemptRefusal>[1],
+        undefined,
+      ),
+    ).toContain('was replaced');
+  });
+
   it.each<[string, Change, string?]>([
     ["a user's Stop", { gates: ['Approved', 'Answered'] }, undefined],
     ['no stop', { shutdown: '', stop: { by: '' } }, undefined],
