@@ -21,5 +21,15 @@ export function describeChangedValues(getPeople: () => People): void {
         `Installed ${version}`,
       );
     });
+
+    it('is found in History by the value of its first attempt', async () => {
+      const { items } = await getPeople().adam.client.listWorkloads({
+        archived: true,
+        q: FIRST_VERSION,
+      });
+      expect(items).toMatchObject([
+        { name: CHANGED.name, attempt: 2, matchedAttempt: { attempt: 1 } },
+      ]);
+    });
   });
 }
