@@ -3,10 +3,12 @@ import { NewerRunsNotices } from '../gate/context/NewerRunsNotices';
 import { Muted } from '../shared/components/Muted';
 import { Notice } from '../shared/components/Notice';
 import { RefText } from '../shared/components/RefText';
-import { useIsLoading, useServerQuery } from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
+import {
+  useIsCheckingRunAgain,
+  useRunAgainPreview,
+} from './useRunAgainPreview';
 
-const QUERY = 'runAgain';
 /** Each check is a request, and an emergency stop can leave a thousand runs to start again. */
 const MAX_CHECKED = 25;
 
@@ -37,17 +39,10 @@ export const RunAgainChecks = (props: {
   );
 };
 
-export function useIsCheckingRunAgain(): boolean {
-  return useIsLoading(QUERY);
-}
-
 const RunChecks = (props: { run: WorkloadSummary; name?: string }) => {
   const { run, name } = props;
   const t = useText();
-  const { data, error } = useServerQuery(
-    [QUERY, run.uid, run.attempt],
-    (api, options) => api.previewRunAgain(run, options),
-  );
+  const { data, error } = useRunAgainPreview(run);
   const { approverProblems = [], newerRuns, newerRunsIncomplete } = data ?? {};
   if (!error && !approverProblems.length && !newerRuns && !newerRunsIncomplete)
     return null;

@@ -1,6 +1,6 @@
 import type { AttemptView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isListedTemplate } from '../../domain/pipeline/connected/listedTemplates';
-import { copyOutsideRun } from '../../domain/workload/launch/copyOutsideRun';
+import { copyConnectedRun } from '../../domain/workload/launch/copyConnectedRun';
 import {
   createTemplateLookup,
   describeUnreadableTemplates,
@@ -54,7 +54,7 @@ export function showRunCopy(
   const lookup = createTemplateLookup(store, namespace);
   try {
     const target = { connection, template, lookup };
-    return { copy: copyOutsideRun({ parameters, submission }, target, mask) };
+    return { copy: copyConnectedRun({ parameters, submission }, target, mask) };
   } catch {
     // Argo's minimal CRDs accept fields of any type, and the run's page must still open.
     return { copyProblem: `${unreadable}. Check it with argo lint` };

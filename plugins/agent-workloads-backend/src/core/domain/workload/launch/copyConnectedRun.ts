@@ -19,7 +19,7 @@ const MAX_VALUE_LENGTH = 32_768;
 const MASK = '***';
 
 /** Sorts a connected run's values into those that a launch of today's template can take, and those that it can't. */
-export function copyOutsideRun(
+export function copyConnectedRun(
   run: {
     /** Undefined if they weren't recorded. */
     parameters?: readonly RunParameter[];
