@@ -79,6 +79,7 @@ const REWORDED_REASONS: Array<[string, string]> = [
     'You requested this run. Another person must decide.',
     "You can't approve your own request.",
   ],
+  ['that this retry repeats', 'that this attempt repeats'],
 ];
 
 /** What an update changes on purpose: a new default policy has other titles and approves no gate that waits, and the embedded cluster installs the new example pipeline. */

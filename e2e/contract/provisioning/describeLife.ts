@@ -237,6 +237,8 @@ export function describeLife(
         expect((await forms.read()).form?.managers).toEqual([]);
       }
 
+      const environment = 'ConfigMap agent-workloads-environment configured';
+
       it('begins with services of its own', async () => {
         const services = { browserless: 'shared', litellm: 'shared' };
         if (isNew) {
@@ -265,7 +267,9 @@ export function describeLife(
         const after = await forms.read();
         expect(after.form?.answers).toEqual(before.form?.answers);
         expect(after.version).toBe('current');
-        expect(touched.length === 0).toBe(isUpToDate);
+        // The release's script doesn't know which values are the platform's, so the form records that.
+        if (isUpToDate) expect(touched).toEqual(isNew ? [] : [environment]);
+        else expect(touched).not.toEqual([]);
 
         // A Job that ran again is still the one of the template.
         await runPrepareJob(cluster.objects, namespace);
@@ -273,7 +277,6 @@ export function describeLife(
         await create('agentworkloadschedules', SCHEDULE);
       });
 
-      const environment = 'ConfigMap agent-workloads-environment configured';
       it.each([
         ['limit', { cpu: '20' }, ['ResourceQuota agent-workloads configured']],
         [
