@@ -144,6 +144,7 @@ beforeAll(async () => {
         owner: 'group:default/platform',
         approvers: ['group:default/approvers'],
         unknownRequester: 'allow',
+        showAllRuns: true,
         templates: [{ name: '*', parameters: ['env'] }],
         artifacts: { bucket: team.name },
         approvalRules: [
@@ -204,6 +205,47 @@ describe('with the role for retries', () => {
       'the backend may delete pods',
       async () => (await backend.delete(`${PODS}/none`)).status === 404,
     );
+  });
+
+  it('names a newer run from argo submit in the dialog and at the gate of a retry', async () => {
+    const run = await launch('overwritten', 'production');
+    await untilOpen(run);
+    await decide(run, 'approve');
+    await untilEnded(run);
+    await repair('from-argo');
+    await team.argo(
+      'submit',
+      '--from=workflowtemplate/overwritten',
+      '--name=from-argo',
+      '--parameter=env=production-eu',
+    );
+    const { client } = people.rita;
+    const preview = await until(
+      'the outside run has completed',
+      async () => {
+        const found = await client.previewRetry(run.ref);
+        return found.newerRuns?.[0]?.runState === 'Completed' && found;
+      },
+      WAIT_MS,
+    );
+    const newerRuns = [
+      {
+        workflowName: 'from-argo',
+        differences: [
+          { name: 'env', value: 'production-eu', ownValue: 'production' },
+        ],
+      },
+    ];
+    expect(preview).toMatchObject({ newerRuns });
+    expect(preview).not.toHaveProperty('newerRunsIncomplete');
+    await retry(run);
+    const { nodeId } = await untilOpen(run, 2);
+    const gate = await people.adam.client.getGate(run.ref, {
+      attempt: 2,
+      nodeId,
+    });
+    expect(gate.context).toMatchObject({ newerRuns });
+    await decide(run, 'reject');
   });
 
   describe.concurrent('a start gate', () => {
@@ -377,7 +419,14 @@ describe('with the role for retries', () => {
     it('runs the same steps without a gate, and keeps the failed log', async () => {
       const run = await launch('job', 'staging');
       await untilEnded(run);
-      expect(await people.rita.client.previewRetry(run.ref)).toEqual({
+      // The other tests run the same template meanwhile.
+      const {
+        newerRuns: _newerRuns,
+        newerRunsIncomplete: _incomplete,
+        newerRunsGap: _gap,
+        ...preview
+      } = await people.rita.client.previewRetry(run.ref);
+      expect(preview).toEqual({
         attempt: 1,
         failedSteps: ['deploy'],
         laterSteps: ['verify'],
