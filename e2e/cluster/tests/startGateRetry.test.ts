@@ -245,6 +245,25 @@ describe('with the role for retries', () => {
       nodeId,
     });
     expect(gate.context).toMatchObject({ newerRuns });
+
+    const templateRef = { name: 'overwritten', template: 'step' };
+    await team.kubectl(['create', '-f', '-'], {
+      apiVersion: 'argoproj.io/v1alpha1',
+      kind: 'Workflow',
+      metadata: { name: 'caller' },
+      spec: {
+        entrypoint: 'main',
+        templates: [{ name: 'main', steps: [[{ name: 'call', templateRef }]] }],
+      },
+    });
+    await until(
+      'the gate names the run that calls the template',
+      async () =>
+        (
+          await people.adam.client.getGate(run.ref, { attempt: 2, nodeId })
+        ).context?.newerRuns?.[0]?.workflowName === 'caller',
+      WAIT_MS,
+    );
     await decide(run, 'reject');
   });
 

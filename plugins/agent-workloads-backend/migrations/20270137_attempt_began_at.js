@@ -6,6 +6,7 @@ const ifSet = column => `(${column}, ${ORDER}) where ${column} is not null`;
 const INDEXES = {
   attempts_began_idx: `(newest, ${ORDER})`,
   attempts_began_since_idx: `(cluster_uid, namespace, pipeline, ${ORDER}, attempt)`,
+  attempts_began_calls_idx: `(cluster_uid, namespace, ${ORDER}) where called_templates is not null`,
   attempts_began_scope_idx: `(cluster, namespace, pipeline, newest, ${ORDER})`,
   attempts_began_namespace_idx: `(namespace, ${ORDER})`,
   attempts_began_pipeline_idx: `(pipeline, ${ORDER})`,
@@ -20,7 +21,8 @@ const INDEXES = {
 };
 
 /**
- * Sorts runs by when their latest attempt began, with each filter that has an index in the order of creation.
+ * Sorts runs by when their latest attempt began, with each filter that has an index in the order of creation. Also
+ * finds the latest runs that called a template.
  *
  * @param {import('knex').Knex} knex
  */
@@ -32,6 +34,9 @@ exports.up = async function up(knex) {
       .comment(
         'When the attempt started, or until then, when it was asked for',
       );
+    table
+      .text('called_templates')
+      .comment('The templates that its steps called, each between spaces');
   });
   // Rows from before `started_at` have that time in their record, right after the time of creation.
   const prefix = `('"createdAt":"' || created_at || '","startedAt":"')`;
@@ -51,5 +56,6 @@ exports.up = async function up(knex) {
 /** @param {import('knex').Knex} knex */
 exports.down = async function down(knex) {
   for (const name of Object.keys(INDEXES)) await knex.raw(`drop index ${name}`);
-  await knex.raw('alter table attempts drop column began_at');
+  for (const column of ['began_at', 'called_templates'])
+    await knex.raw(`alter table attempts drop column ${column}`);
 };

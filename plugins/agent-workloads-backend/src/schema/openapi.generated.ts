@@ -8256,6 +8256,12 @@ export const spec = {
                 "type": "integer",
                 "description": "The number of that attempt."
               },
+              "state": {
+                "$ref": "#/components/schemas/WorkloadState"
+              },
+              "standing": {
+                "$ref": "#/components/schemas/Standing"
+              },
               "parameters": {
                 "type": "array",
                 "items": {
@@ -9683,7 +9689,7 @@ export const spec = {
               "SameSecond",
               "Older"
             ],
-            "description": "Absent if that run is known to be newer. `SameSecond`: both runs were created in the same second, so their order is unknown. `Older`: it is older, but was started or repeated after this run was created."
+            "description": "Absent if that run is known to be newer. `SameSecond`: both runs were created in the same second, so their order is unknown. `Older`: it is older, but was retried or run again after this run was created."
           },
           "name": {
             "type": "string",
@@ -9711,7 +9717,7 @@ export const spec = {
           },
           "differences": {
             "type": "array",
-            "description": "Up to ten parameters, inputs and outputs of earlier steps whose values differ, with secrets masked. A long value is cut to where it differs. Absent if the caller may not see that run's values.",
+            "description": "Up to ten parameters, inputs and outputs of earlier steps whose values differ, with secrets masked. Two secrets that differ can have the same mask. A long value is cut to where it differs. Absent if the caller may not see that run's values.",
             "items": {
               "type": "object",
               "required": [

@@ -2243,6 +2243,8 @@ components:
           required: [attempt]
           properties:
             attempt: { type: integer, description: The number of that attempt. }
+            state: { $ref: '#/components/schemas/WorkloadState' }
+            standing: { $ref: '#/components/schemas/Standing' }
             parameters: { type: array, items: { $ref: '#/components/schemas/Parameter' }, description: "That attempt's values, under the same conditions as the workload's `parameters`." }
         startedAt: { type: string, format: date-time, description: When the attempt started. Absent until then. }
         finishedAt: { type: string, format: date-time, description: When the attempt ended. Absent until then. }
@@ -2645,7 +2647,7 @@ components:
         state: { type: string, enum: [Waiting, Approved, Answered, Bypassed, Started], description: "The state of the same gate in that run. `Started`: the run has started a step, and no gate is compared. That is possible at a start gate, and in the preview of a retry or rerun." }
         runState: { allOf: [{ $ref: '#/components/schemas/WorkloadState' }], description: The state of that run. Only present if `state` is `Started`. }
         createdAt: { type: string, format: date-time, description: When that run's Workflow was created. }
-        order: { type: string, enum: [SameSecond, Older], description: "Absent if that run is known to be newer. `SameSecond`: both runs were created in the same second, so their order is unknown. `Older`: it is older, but was started or repeated after this run was created." }
+        order: { type: string, enum: [SameSecond, Older], description: "Absent if that run is known to be newer. `SameSecond`: both runs were created in the same second, so their order is unknown. `Older`: it is older, but was retried or run again after this run was created." }
         name: { type: string, description: 'The name of its workload, in the same namespace.' }
         uid: { type: string, description: The Kubernetes UID of its workload. }
         attempt: { type: integer, description: The number of its attempt. }
@@ -2654,7 +2656,7 @@ components:
         gateTitle: { type: string, description: "Set at a retry's start gate, which stands for the gates that the run has passed: the one of those that the newer run reached." }
         differences:
           type: array
-          description: Up to ten parameters, inputs and outputs of earlier steps whose values differ, with secrets masked. A long value is cut to where it differs. Absent if the caller may not see that run's values.
+          description: Up to ten parameters, inputs and outputs of earlier steps whose values differ, with secrets masked. Two secrets that differ can have the same mask. A long value is cut to where it differs. Absent if the caller may not see that run's values.
           items:
             type: object
             required: [name]

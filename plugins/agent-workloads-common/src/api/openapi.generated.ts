@@ -2729,6 +2729,8 @@ export interface components {
             matchedAttempt?: {
                 /** @description The number of that attempt. */
                 attempt: number;
+                state?: components["schemas"]["WorkloadState"];
+                standing?: components["schemas"]["Standing"];
                 /** @description That attempt's values, under the same conditions as the workload's `parameters`. */
                 parameters?: components["schemas"]["Parameter"][];
             };
@@ -3312,7 +3314,7 @@ export interface components {
              */
             createdAt: string;
             /**
-             * @description Absent if that run is known to be newer. `SameSecond`: both runs were created in the same second, so their order is unknown. `Older`: it is older, but was started or repeated after this run was created.
+             * @description Absent if that run is known to be newer. `SameSecond`: both runs were created in the same second, so their order is unknown. `Older`: it is older, but was retried or run again after this run was created.
              * @enum {string}
              */
             order?: "SameSecond" | "Older";
@@ -3328,7 +3330,7 @@ export interface components {
             workflowName?: string;
             /** @description Set at a retry's start gate, which stands for the gates that the run has passed: the one of those that the newer run reached. */
             gateTitle?: string;
-            /** @description Up to ten parameters, inputs and outputs of earlier steps whose values differ, with secrets masked. A long value is cut to where it differs. Absent if the caller may not see that run's values. */
+            /** @description Up to ten parameters, inputs and outputs of earlier steps whose values differ, with secrets masked. Two secrets that differ can have the same mask. A long value is cut to where it differs. Absent if the caller may not see that run's values. */
             differences?: {
                 /** @description The parameter's name in the Argo template. */
                 name: string;

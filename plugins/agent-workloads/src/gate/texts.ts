@@ -190,7 +190,7 @@ export const gateMessages = {
     startedRisk:
       'Another run has started since these values were first launched. This one may undo its changes.',
     incomplete:
-      'Not all newer runs could be checked. There may be more than are named here.',
+      'There may be more newer runs than are named here. Check the pipeline’s runs.',
     unreadable: 'A run that you can’t view',
     same: 'same values',
     difference: '{{value}} (here: {{own}})',

@@ -3,6 +3,7 @@ import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-wo
 import { Link } from '@backstage/core-components';
 import { Facts } from '../shared/components/Facts';
 import { useLinks } from '../shared/hooks/useLinks';
+import { getStateText } from '../shared/theme/tone';
 import { useText } from '../shared/hooks/useText';
 import { CronRuns, isFolded } from './CronRuns';
 import { RowFacts } from './RowFacts';
@@ -20,7 +21,7 @@ export const RunLines = (props: {
   const { run, values, facts, note } = props;
   const t = useText();
   const links = useLinks();
-  const attempt = run.matchedAttempt?.attempt;
+  const { attempt, state, standing } = run.matchedAttempt ?? {};
   const details = [
     attempt !== undefined && (
       <Link
@@ -30,6 +31,8 @@ export const RunLines = (props: {
         {t('list.matchedAttempt', { attempt: String(attempt) })}
       </Link>
     ),
+    // The row's own state is that of the latest attempt.
+    state && t(getStateText({ state, standing })),
     isFolded(run) && <CronRuns run={run} />,
     values && values.size > 0 && <ValueFacts values={values} />,
   ];

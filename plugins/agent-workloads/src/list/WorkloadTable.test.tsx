@@ -35,13 +35,14 @@ it('dates a row by its latest attempt, and links to the one that a search found'
     beganAt,
     parameters: [{ name: 'version', value: '1.5.0' }],
     matchedAttempt: {
+      state: 'Rejected' as const,
       attempt: 1,
       parameters: [{ name: 'version', value: '1.4.1' }],
     },
   });
   await renderPages('/', { workloads: [run] });
   const row = await screen.findByRole('row', {
-    name: /Found in attempt 1 · version: 1.4.1/,
+    name: /Found in attempt 1 · Rejected · version: 1.4.1/,
   });
   expect(within(row).getByRole('link', { name: /^Found/ })).toHaveAttribute(
     'href',

@@ -42,6 +42,17 @@ export const RetryEffect = (props: {
         ]}
       />
       {preview.isIncomplete && <div>{t('gate.next.incomplete')}</div>}
+      {approval && approval.problems.length > 0 && (
+        <Notice
+          severity="warning"
+          title={t('control.retryPreview.noApprover')}
+          items={approval.problems.map(text => (
+            <RefText text={text} />
+          ))}
+        >
+          {t('control.runAgainPreview.authors')}
+        </Notice>
+      )}
       <NewerRunsNotices workload={workload} found={preview} isInDialog />
       {preview.warnings?.map(text => (
         <Notice key={text} severity="warning">
@@ -63,15 +74,6 @@ export const RetryEffect = (props: {
             ].join(' ')}
           />
         </div>
-      )}
-      {approval && approval.problems.length > 0 && (
-        <Notice
-          severity="warning"
-          title={t('control.retryPreview.noApprover')}
-          items={approval.problems.map(text => (
-            <RefText text={text} />
-          ))}
-        />
       )}
     </>
   );

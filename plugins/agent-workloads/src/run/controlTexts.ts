@@ -62,7 +62,7 @@ export const controlMessages = {
     failed: 'Couldn’t check for newer runs and approvers',
     noApprover: 'This attempt may never get its approvals',
     authors:
-      'You can’t approve it, and nor can anybody who has launched these values or run them again. A copy is a new run, which only its launcher can’t approve.',
+      'You can’t approve it, and nor can anybody who chose its values. If you launch a copy instead, only you are excluded.',
   },
   retryPreview: {
     failed: 'Couldn’t check what a retry would run',

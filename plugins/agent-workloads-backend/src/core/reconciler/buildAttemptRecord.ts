@@ -15,6 +15,7 @@ import {
   findSubmitter,
   getRunCreationTime,
 } from '../domain/workload/externalRun';
+import { listCalledTemplates } from '../domain/argo/nodes/listCalledTemplates';
 import { readTrigger } from '../domain/run/triggerLabels';
 
 /**
@@ -72,6 +73,10 @@ export function buildAttemptRecord(
       submission: observed.run?.readSubmission() ?? previous?.submission,
     }),
     ...(isGateless && { isGateless }),
+    calledTemplates:
+      readableRun && observed.kind.usesConnection
+        ? listCalledTemplates(readableRun.nodes)
+        : previous?.calledTemplates,
     pipeline: { name, kind: kind ?? 'WorkflowTemplate' },
     phase,
     ended,

@@ -160,6 +160,17 @@ describe('newer runs', () => {
     });
   });
 
+  it('differ in a secret, although both have the same mask', async () => {
+    const api = await startJob({ spec: VERSIONED });
+    const old = await api.launch('old', { token: 'first-secret' });
+    await old.run({ build: 'Failed' });
+    const newer = await api.launch('newer', { token: 'second-secret' });
+    await newer.run({ build: 'Succeeded' });
+    expect((await old.get('/retry')).body.newerRuns).toMatchObject([
+      { differences: [{ name: 'token', value: '***', ownValue: '***' }] },
+    ]);
+  });
+
   it('are named at a start gate although they had none, whatever the title is', async () => {
     const old = await startJob(GATED);
     await stop(old);

@@ -67,11 +67,13 @@ export const NewerRunText = (props: {
         differences?.length === 0 && t('gate.newer.same'),
         ...(differences ?? []).map(({ name: parameter, value, ownValue }) => (
           <>
-            <bdi>{parameter}</bdi>:{' '}
-            {t('gate.newer.difference', {
-              value: show(value, ownValue),
-              own: show(ownValue, value),
-            })}
+            <bdi>{parameter}</bdi>: {/* Two secrets have the same mask. */}
+            {value === ownValue
+              ? t('gate.previous.hiddenChange')
+              : t('gate.newer.difference', {
+                  value: show(value, ownValue),
+                  own: show(ownValue, value),
+                })}
           </>
         )),
       ]}

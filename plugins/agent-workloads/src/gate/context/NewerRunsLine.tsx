@@ -36,7 +36,10 @@ export const NewerRunsLine = (props: {
       <Line style={{ flex: 1, minWidth: 0 }}>
         {isOpen ? (
           runs.map((run, index) => (
-            <div key={run.uid ? `${run.uid}/${run.attempt}` : index}>
+            <div
+              key={run.uid ? `${run.uid}/${run.attempt}` : index}
+              style={{ marginTop: index > 0 ? 6 : 0 }}
+            >
               {show(run, 'full')}
             </div>
           ))

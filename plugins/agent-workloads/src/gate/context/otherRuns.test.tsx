@@ -121,7 +121,7 @@ describe('a gate beside other runs', () => {
       /Attempt 2 was rejected by \S*adam/,
       /version: 1.0.0 \(before: 0.9.0\)token: has another value/,
       /Attempt 1 completed .* · same values/,
-      /Not all newer runs could be checked/,
+      /There may be more newer runs/,
     ])
       expect(container).toHaveTextContent(text);
   });

@@ -3,8 +3,13 @@ import {
   agentWorkloadReadPermission,
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { describeOrder, listDifferences } from '../../domain/gate/newerRuns';
+import {
+  describeOrder,
+  listDifferences,
+  type GateValues,
+} from '../../domain/gate/newerRuns';
 import { getArchivedKind } from '../../domain/run/runKind';
+import type { RunParameter } from '../../domain/run/runParameters';
 import type { AttemptValues } from '../../domain/workload/attemptValues';
 import { resolveLineage } from '../../domain/workload/lineage';
 import type { AttemptRecord } from '../../storage/history/History';
@@ -80,28 +85,55 @@ export async function describeNewerRuns(
         return named;
       const mask = await getAttemptMask(context, attempt);
       const differences = atGate
-        ? listDifferences(
-            showGateValues(waiting.snapshot, ownGateId, ownMask),
-            showGateValues(attempt, gate.nodeId, mask),
+        ? compareValues(
+            [
+              ownMask,
+              each => showGateValues(waiting.snapshot, ownGateId, each),
+            ],
+            [mask, each => showGateValues(attempt, gate.nodeId, each)],
           )
-        : compareParameters([values, ownMask], [attempt.values(), mask]);
+        : compareParameters([ownMask, values], [mask, attempt.values()]);
       return { ...named, differences };
     }),
   );
 }
 
-/** Undefined if either run's values weren't recorded. */
-function compareParameters(
-  ...runs: Array<[AttemptValues, TextMask]>
+/** A run's mask, and how to read its values with any mask. */
+type Side = [TextMask, (mask: TextMask) => GateValues];
+
+function compareValues(
+  [ownMask, readOwn]: Side,
+  [otherMask, readOther]: Side,
 ): NewerRun['differences'] {
-  const [own, other] = runs.map(
-    ([{ parameters }, mask]) =>
-      parameters && {
-        inputs: [],
-        parameters: maskRunParameters(parameters, mask),
-      },
+  return listDifferences(readOwn(ownMask), readOther(otherMask), {
+    own: readOwn(text => text),
+    other: readOther(text => text),
+  });
+}
+
+/** Undefined if either run's values weren't recorded. Of a run that only calls the template, just those with the same names count. */
+function compareParameters(
+  [ownMask, own]: [TextMask, AttemptValues],
+  [otherMask, other]: [TextMask, AttemptValues],
+): NewerRun['differences'] {
+  const [ours, theirs] = [own.parameters, other.parameters];
+  if (!ours || !theirs) return undefined;
+  const toSide = (mask: TextMask, all: readonly RunParameter[]): Side => [
+    mask,
+    each => ({ inputs: [], parameters: maskRunParameters(all, each) }),
+  ];
+  const differences = compareValues(
+    toSide(ownMask, ours),
+    toSide(otherMask, theirs),
   );
-  return own && other && listDifferences(own, other);
+  const [ownName, otherName] = [own, other].map(
+    ({ spec }) => spec.orchestration.workflowTemplateRef.name,
+  );
+  if (ownName === otherName) return differences;
+  const shared = differences?.filter(
+    ({ value, ownValue }) => value !== undefined && ownValue !== undefined,
+  );
+  return shared?.length ? shared : undefined;
 }
 
 async function getOwnMask(

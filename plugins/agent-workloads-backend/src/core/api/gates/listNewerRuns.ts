@@ -1,5 +1,8 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { selectStartedRuns } from '../../domain/gate/newerRuns';
+import {
+  compareNewerRuns,
+  selectStartedRuns,
+} from '../../domain/gate/newerRuns';
 import { isStartGate } from '../../domain/run/start/startGateId';
 import type { AttemptValues } from '../../domain/workload/attemptValues';
 import { resolveLineage, type Lineage } from '../../domain/workload/lineage';
@@ -93,7 +96,9 @@ async function showNewerRuns(
   const gap = newerRunsGap && { newerRunsIncomplete: true, newerRunsGap };
   const found = [...atGate.runs, ...started.runs.map(record => ({ record }))];
   if (found.length === 0) return { ...gap };
-  return { newerRuns: await describeNewerRuns(context, own, found), ...gap };
+  const newerRuns = await describeNewerRuns(context, own, found);
+  if (started.runs.length > 0) newerRuns.sort(compareNewerRuns);
+  return { newerRuns, ...gap };
 }
 
 /** The template's latest runs since `own` first started, whoever started them, apart from those found at its gate. */
@@ -104,15 +109,18 @@ async function findStartedRuns(
 ): Promise<{ runs: AttemptRecord[]; isCut: boolean }> {
   const { name, kind = 'WorkflowTemplate' } =
     values.spec.orchestration.workflowTemplateRef;
-  const records = await history.listAttemptsSince({
+  const found = await history.listAttemptsSince({
     clusterUid: live.clusterUid,
     namespace: live.resource.namespace,
     pipeline: name,
     // Kubernetes records only whole seconds.
     since: since.replace(/\.\d+/, ''),
     exceptWorkloadUid: live.uid,
-    limit: MAX_ATTEMPTS + 1,
+    limit: MAX_ATTEMPTS,
   });
+  // A ClusterWorkflowTemplate can have the same name.
+  const isOfTemplate = ({ pipeline }: AttemptRecord) =>
+    pipeline.name !== name || pipeline.kind === kind;
   const isListed = (record: AttemptRecord) =>
     atGate.some(
       ({ record: { workloadUid, attempt }, gate }) =>
@@ -120,8 +128,8 @@ async function findStartedRuns(
         (gate.state !== 'Waiting' || attempt === record.attempt),
     );
   const { runs, isCut } = selectStartedRuns(
-    records.filter(each => each.pipeline.kind === kind && !isListed(each)),
+    found.records.filter(each => isOfTemplate(each) && !isListed(each)),
     since,
   );
-  return { runs, isCut: isCut || records.length > MAX_ATTEMPTS };
+  return { runs, isCut: isCut || found.isCut };
 }

@@ -30,7 +30,7 @@ export async function showEarlierMatches(
 ): Promise<Array<WorkloadSummary['matchedAttempt']>> {
   const found = await Promise.all(
     rows.flatMap(row => {
-      const attempt = values && matches.get(row.uid);
+      const attempt = matches.get(row.uid);
       return attempt
         ? services.history.get({ ...toAttemptKey(row), attempt })
         : [];
@@ -46,8 +46,9 @@ export async function showEarlierMatches(
   return rows.map(({ uid }) => {
     const attempt = matches.get(uid);
     const index = snapshots.findIndex(each => each.uid === uid);
+    const { state, standing } = snapshots[index] ?? {};
     return attempt
-      ? { attempt, parameters: shown[index]?.parameters }
+      ? { attempt, state, standing, parameters: shown[index]?.parameters }
       : undefined;
   });
 }

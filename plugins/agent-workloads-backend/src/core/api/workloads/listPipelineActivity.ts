@@ -111,9 +111,11 @@ export function mergeLastRuns(
   live: readonly WorkloadSnapshot[],
   archived: readonly RunResult[],
 ): Activity['lastRuns'] {
-  const ended = live
-    .filter(({ status }) => hasRunEnded(computeStanding(status)))
-    .slice(0, LAST_RUNS)
+  const all = live.filter(({ status }) => hasRunEnded(computeStanding(status)));
+  // Runs of the same second are ordered as the archive orders them, so that the cleanup changes nothing.
+  const since = all[LAST_RUNS - 1]?.beganAt ?? '';
+  const ended = all
+    .filter(({ beganAt }) => beganAt >= since)
     .map(run => ({ ...run, name: run.resource.name, target: run.target?.() }));
   const deleted = archived.filter(
     run => !live.some(({ uid }) => uid === run.uid),
@@ -121,7 +123,7 @@ export function mergeLastRuns(
   return [...ended, ...deleted]
     .sort(
       (a, b) =>
-        b.beganAt.localeCompare(a.beganAt) || b.name.localeCompare(a.name),
+        b.beganAt.localeCompare(a.beganAt) || b.uid.localeCompare(a.uid),
     )
     .slice(0, LAST_RUNS)
     .map(({ name, uid, state, standing, target, createdAt, beganAt }) => ({

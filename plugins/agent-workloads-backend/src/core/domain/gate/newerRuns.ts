@@ -8,7 +8,7 @@ import { truncate } from '../text';
 
 type Values = ReadonlyArray<{ name: string; value?: string }>;
 
-interface GateValues {
+export interface GateValues {
   inputs: Values;
   groups?: ReadonlyArray<{ parameters: Values }>;
   parameters: Values;
@@ -78,6 +78,17 @@ export function selectStartedRuns<
   };
 }
 
+/** Newest first, and those that only wait last. */
+export function compareNewerRuns(
+  a: { state: string; createdAt: string },
+  b: { state: string; createdAt: string },
+): number {
+  return (
+    Number(a.state === 'Waiting') - Number(b.state === 'Waiting') ||
+    b.createdAt.localeCompare(a.createdAt)
+  );
+}
+
 /** False if the attempt has no Workflow, or if a gate has held it back from its beginning. */
 function hasStartedSteps({ status, nodes }: ArchivedRun): boolean {
   const { argoWorkflow, gates = [] } = status;
@@ -137,12 +148,33 @@ function listGatePaths(
 
 /**
  * The values of the other gate that differ from this one's. Of two with the same name, the nearer one counts. The
- * outputs of earlier steps come last, and count because two runs of one branch differ only in what they built.
+ * outputs of earlier steps come last, and count because two runs of one branch differ only in what they built. With
+ * `unmasked`, two secrets differ although they have the same mask.
  */
 export function listDifferences(
   own: GateValues,
   other: GateValues,
+  unmasked?: { own: GateValues; other: GateValues },
 ): Array<{ name: string; value?: string; ownValue?: string }> {
+  const [ours, theirs] = toComparedMaps(own, other);
+  const [ourSecrets, theirSecrets] = unmasked
+    ? toComparedMaps(unmasked.own, unmasked.other)
+    : [];
+  return [...new Set([...ours.keys(), ...theirs.keys()])]
+    .filter(
+      name =>
+        ours.get(name) !== theirs.get(name) ||
+        ourSecrets?.get(name) !== theirSecrets?.get(name),
+    )
+    .slice(0, MAX_DIFFERENCES)
+    .map(name => ({
+      name,
+      value: shortenToDifference(theirs.get(name), ours.get(name)),
+      ownValue: shortenToDifference(ours.get(name), theirs.get(name)),
+    }));
+}
+
+function toComparedMaps(own: GateValues, other: GateValues) {
   const [ours, theirs] = [toMap(own), toMap(other)];
   const theirOutputs = toOutputMap(other);
   for (const [name, value] of toOutputMap(own)) {
@@ -150,14 +182,7 @@ export function listDifferences(
     ours.set(name, value);
     theirs.set(name, theirOutputs.get(name));
   }
-  return [...new Set([...ours.keys(), ...theirs.keys()])]
-    .filter(name => ours.get(name) !== theirs.get(name))
-    .slice(0, MAX_DIFFERENCES)
-    .map(name => ({
-      name,
-      value: shortenToDifference(theirs.get(name), ours.get(name)),
-      ownValue: shortenToDifference(ours.get(name), theirs.get(name)),
-    }));
+  return [ours, theirs] as const;
 }
 
 /** Keeps the part where a value begins to differ from the other one. */

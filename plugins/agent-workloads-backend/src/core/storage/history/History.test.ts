@@ -628,7 +628,7 @@ describe.each(databases.eachSupportedId())('DatabaseHistory on %p', id => {
       const history = await DatabaseHistory.create(database);
       for (const record of records) await history.upsert(record);
       const list = async (limit = 10) =>
-        (await history.listAttemptsSince({ ...since, limit })).map(
+        (await history.listAttemptsSince({ ...since, limit })).records.map(
           ({ workloadUid, attempt }) => `${workloadUid} ${attempt}`,
         );
       return { knex, history, list };
@@ -643,6 +643,24 @@ describe.each(databases.eachSupportedId())('DatabaseHistory on %p', id => {
       const plan = await planOf(knex, queries[0]);
       expect(plan).toMatch(/attempts_began_since_idx/);
       expect(plan).not.toMatch(/sort|temp b-tree/i);
+    });
+
+    it('adds the runs that called one of its steps', async () => {
+      const { history, list } = await open();
+      const [record] = (await history.listAttemptsSince({ ...since, limit: 1 }))
+        .records;
+      const pipeline = { name: 'ci', kind: 'WorkflowTemplate' } as const;
+      for (const name of [since.pipeline, `${since.pipeline}-x`])
+        if (record)
+          await history.upsert({
+            ...record,
+            pipeline,
+            workloadUid: name === since.pipeline ? 'caller' : 'other',
+            calledTemplates: ['library', name],
+          });
+      expect((await list()).sort()).toEqual(
+        [...latestFirst, 'caller 3'].sort(),
+      );
     });
 
     it('dates the rows from before the column for the start', async () => {

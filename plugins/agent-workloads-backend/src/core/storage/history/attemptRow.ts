@@ -47,6 +47,8 @@ export interface AttemptRow {
   /** Null in old rows. */
   search_values: string | null;
   cron_workflow: string | null;
+  /** Each name is between spaces. */
+  called_templates: string | null;
   submitter: string | null;
   /** When an ended outside run without a gate finished. */
   gateless_finished_at: string | null;
@@ -105,6 +107,9 @@ export function toAttemptRow(
         secrets,
       ),
     ),
+    called_templates: record.calledTemplates?.length
+      ? toStorable(` ${record.calledTemplates.join(' ')} `)
+      : null,
     cron_workflow: record.trigger?.cronWorkflow ?? null,
     submitter: record.submitter
       ? toStorable(record.submitter).slice(0, 255)

@@ -78,6 +78,8 @@ export interface AttemptRecord extends AttemptKey {
   parameters?: RunParameter[];
   /** Absent if there are none, and in old rows. */
   outputs?: RunOutputs;
+  /** The templates that a connected run's steps have called with `templateRef`. Absent if there are none, and in old rows. */
+  calledTemplates?: string[];
   /** What started an outside run. */
   trigger?: Trigger;
   /** The user who submitted an outside run, according to Argo's labels. */
