@@ -22,9 +22,12 @@ export async function terminateRunning(
       if (!workflow || workflow.status?.finishedAt) return;
       const { metadata } = workflow;
       const isSame = { op: 'test', path: '/metadata/uid', value: metadata.uid };
+      // A run that has failed meanwhile could no longer be retried with a shutdown.
+      const stillRuns = { op: 'test', path: '/status/phase', value: 'Running' };
       await store
         .patchWorkflow(metadata, [
           isSame,
+          ...(workflow.status?.phase === 'Running' ? [stillRuns] : []),
           ...buildShutdownPatch(workflow, 'Terminate'),
         ])
         .catch(() => {});
