@@ -12,33 +12,6 @@ import {
 /** Each check is a request, and an emergency stop can leave a thousand runs to start again. */
 const MAX_CHECKED = 25;
 
-/** What to check before the same values run again: newer runs, and gates that nobody could approve. */
-export const RunAgainChecks = (props: {
-  runs: readonly WorkloadSummary[];
-  getName(run: WorkloadSummary): string;
-}) => {
-  const { runs, getName } = props;
-  const t = useText();
-  const isChecking = useIsCheckingRunAgain();
-  return (
-    <>
-      {isChecking && <Muted>{t('control.runAgainPreview.loading')}</Muted>}
-      {runs.length > MAX_CHECKED && (
-        <Notice severity="info">
-          {t('control.runAgainPreview.limit', { number: String(MAX_CHECKED) })}
-        </Notice>
-      )}
-      {runs.slice(0, MAX_CHECKED).map(run => (
-        <RunChecks
-          key={run.uid}
-          run={run}
-          name={runs.length > 1 ? getName(run) : undefined}
-        />
-      ))}
-    </>
-  );
-};
-
 const RunChecks = (props: { run: WorkloadSummary; name?: string }) => {
   const { run, name } = props;
   const t = useText();
@@ -66,6 +39,33 @@ const RunChecks = (props: { run: WorkloadSummary; name?: string }) => {
           {t('control.runAgainPreview.authors')}
         </Notice>
       )}
+    </>
+  );
+};
+
+/** What to check before the same values run again: newer runs, and gates that nobody could approve. */
+export const RunAgainChecks = (props: {
+  runs: readonly WorkloadSummary[];
+  getName(run: WorkloadSummary): string;
+}) => {
+  const { runs, getName } = props;
+  const t = useText();
+  const isChecking = useIsCheckingRunAgain();
+  return (
+    <>
+      {isChecking && <Muted>{t('control.runAgainPreview.loading')}</Muted>}
+      {runs.length > MAX_CHECKED && (
+        <Notice severity="info">
+          {t('control.runAgainPreview.limit', { number: String(MAX_CHECKED) })}
+        </Notice>
+      )}
+      {runs.slice(0, MAX_CHECKED).map(run => (
+        <RunChecks
+          key={run.uid}
+          run={run}
+          name={runs.length > 1 ? getName(run) : undefined}
+        />
+      ))}
     </>
   );
 };
