@@ -196,13 +196,6 @@ module.exports = {
       to: { path: `${DOMAIN}/[^/]+/` },
     },
     {
-      name: 'features-use-the-core-index',
-      comment: "core/index.ts is the core's API.",
-      severity: 'error',
-      from: { path: `${FEATURES}/`, pathNot: TESTS },
-      to: { path: `${CORE}/`, pathNot: `${CORE}/index[.]ts$` },
-    },
-    {
       name: 'features-meet-in-index',
       comment: 'A feature uses only what another one exports in its index.ts.',
       severity: 'error',

@@ -17,7 +17,9 @@ import { initPullRequests } from './pullRequests/feature';
 import { initRequests } from './requests/feature';
 import { initSchedules } from './schedules/feature';
 import { initSetup } from './setup/feature';
-import type { CoreServices, ExtensionRegistry, StartLimits } from '../core';
+import type { StartLimits } from '../core/admission/admit';
+import type { CoreServices } from '../core/wiring/createCoreServices';
+import type { ExtensionRegistry } from '../core/wiring/ExtensionRegistry';
 import type { Signer } from './attestation/Signer';
 import { initRetry } from './retry/feature';
 

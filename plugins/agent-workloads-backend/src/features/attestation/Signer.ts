@@ -11,7 +11,8 @@ import type {
   SigningKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError } from '@backstage/errors';
-import { type SigningConfig, readKey } from '../../core';
+import { readKey } from '../../core/config/integrity/loadKey';
+import type { SigningConfig } from '../../core/config/readConfig';
 
 const PAYLOAD_TYPE = 'application/vnd.in-toto+json';
 

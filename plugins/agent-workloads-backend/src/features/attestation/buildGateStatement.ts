@@ -4,22 +4,21 @@ import {
   type StopRequest,
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { GateValues } from '../../core/api/artifacts/showGateValues';
+import type { Revocation } from '../../core/api/gates/findRevocation';
+import { toDecisionView } from '../../core/api/workloads/toGateView';
+import type { ActionRecord } from '../../core/domain/actions/actionRecords';
+import type { Proposal } from '../../core/domain/contract/proposal';
+import { canonicalJson, sha256Hex } from '../../core/domain/digest';
+import { serializeApprovedFile } from '../../core/domain/gate/buildApprovedFiles';
+import { getCurrentDeadline } from '../../core/domain/gate/deadlines';
+import { buildDossier } from '../../core/domain/gate/dossier';
+import type { Evidence } from '../../core/domain/gate/evidence';
 import {
-  type ActionRecord,
-  buildDossier,
-  canonicalJson,
-  type Evidence,
-  type GateValues,
-  getCurrentDeadline,
   getSuppliedAnswers,
-  type Proposal,
   type RecordedResolution,
-  type Revocation,
-  serializeApprovedFile,
-  sha256Hex,
-  toDecisionView,
-  toKubeTimestamp,
-} from '../../core';
+} from '../../core/domain/gate/resolution';
+import { toKubeTimestamp } from '../../core/domain/time';
 
 /** A change that old readers would misunderstand needs a new version. */
 export const PREDICATE_TYPE = 'https://agent-workloads.io/attestation/gate/v1';

@@ -1,10 +1,8 @@
 import type { Signer } from './Signer';
-import {
-  type CoreServices,
-  type ExtensionRegistry,
-  DownloadLimiter,
-  parseAttemptParams,
-} from '../../core';
+import { DownloadLimiter } from '../../core/api/rest/DownloadLimiter';
+import { parseAttemptParams } from '../../core/api/rest/requestParams';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { signGateRecord } from './signGateRecord';
 
 /** Signs the records of decided gates for auditors. `signer` is undefined if the config has no key. */

@@ -1,6 +1,8 @@
 import { createHash } from 'node:crypto';
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { hasErrorName, mapLimited, type Evidence } from '../../core';
+import type { Evidence } from '../../core/domain/gate/evidence';
+import { hasErrorName } from '../../core/runtime/hasErrorName';
+import { mapLimited } from '../../core/storage/runFiles/mapLimited';
 import { toStatementSubject, type Subject } from './buildGateStatement';
 
 const HASH_CONCURRENCY = 8;

@@ -9,24 +9,28 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   type AttemptRef,
-  type AttemptSnapshot,
-  type CoreServices,
-  findRevocation,
-  getAttemptMask,
   getReadableAttempt,
   getRunFiles,
-  getSuppliedAnswers,
+  type ReadOptions,
+} from '../../core/api/artifacts/readArtifacts';
+import { showGateValues } from '../../core/api/artifacts/showGateValues';
+import { findRevocation } from '../../core/api/gates/findRevocation';
+import { getAttemptMask } from '../../core/api/masking/createRunMask';
+import type { AttemptSnapshot } from '../../core/api/workloads/AttemptReader';
+import {
   hasQueuedApprovedActions,
   listStartedEarlyActions,
-  listUpstreamNodes,
-  parseNodeMessage,
   POLICY_ACTOR,
-  type ReadOptions,
+} from '../../core/domain/actions/actionRecords';
+import { listUpstreamNodes } from '../../core/domain/gate/evidence';
+import {
+  getSuppliedAnswers,
+  parseNodeMessage,
   type RecordedResolution,
-  type RunFiles,
-  showGateValues,
-  toKubeTimestamp,
-} from '../../core';
+} from '../../core/domain/gate/resolution';
+import { toKubeTimestamp } from '../../core/domain/time';
+import type { RunFiles } from '../../core/storage/runFiles/RunFiles';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { buildGateStatement, type Subject } from './buildGateStatement';
 import { hashFiles } from './hashFiles';
 import {

@@ -1,18 +1,18 @@
 import { ConflictError } from '@backstage/errors';
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { AttemptSnapshot } from '../../core/api/workloads/AttemptReader';
+import type { Proposal } from '../../core/domain/contract/proposal';
 import {
   applyDigestVersion,
-  type AttemptSnapshot,
   buildEvidence,
   computeEvidenceDigest,
   DIGEST_VERSIONS,
   type Evidence,
-  hasTruncatedOutput,
   listUpstreamNodes,
-  type Proposal,
-  REQUEST_LOST_MESSAGE,
-  type RunFiles,
-} from '../../core';
+} from '../../core/domain/gate/evidence';
+import { REQUEST_LOST_MESSAGE } from '../../core/domain/gate/restore/lostActions';
+import { hasTruncatedOutput } from '../../core/domain/run/buildStepGraph';
+import type { RunFiles } from '../../core/storage/runFiles/RunFiles';
 
 export interface VerifiedGateEvidence {
   proposal?: Proposal;

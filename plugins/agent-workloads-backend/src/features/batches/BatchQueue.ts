@@ -1,16 +1,16 @@
 import { stringifyError } from '@backstage/errors';
 import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  createControllerService,
-  listOwnedWorkflows,
-  type ClusterStore,
-  type CoreServices,
-  type LiveWorkload,
-  type PendingStart,
-  type Service,
-  type StartHold,
-  type WakeWorkloads,
-} from '../../core';
+import type {
+  PendingStart,
+  StartHold,
+  WakeWorkloads,
+} from '../../core/admission/admission';
+import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { listOwnedWorkflows } from '../../core/reconciler/findRun';
+import { createControllerService } from '../../core/runtime/createControllerService';
+import type { Service } from '../../core/runtime/Service';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import type { BatchReader } from './BatchReader';
 import type { BatchRecord } from './BatchStore';
 

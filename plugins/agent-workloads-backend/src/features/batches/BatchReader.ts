@@ -3,14 +3,12 @@ import {
   type AgentWorkload,
   type AgentWorkloadSpec,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  type LiveWorkload,
-  type WorkloadIdentity,
-  type WorkloadSnapshot,
-  computeSpecDigest,
-  verifyLaunchRequester,
-  type CoreServices,
-} from '../../core';
+import type { WorkloadIdentity } from '../../core/api/gates/withReplacement';
+import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import type { WorkloadSnapshot } from '../../core/api/workloads/WorkloadSnapshot';
+import { verifyLaunchRequester } from '../../core/domain/workload/seals/launch';
+import { computeSpecDigest } from '../../core/domain/workload/spec';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { PullRequestStore, type WorkloadPullRequest } from '../pullRequests';
 import { BatchStore, type BatchRecord, type TargetRecord } from './BatchStore';
 import { getRunState, type RunState } from './getRunState';

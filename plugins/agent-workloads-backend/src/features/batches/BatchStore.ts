@@ -1,15 +1,14 @@
 import type { LaunchRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
+import { decodeCursor, encodeCursor } from '../../core/storage/history/cursor';
+import { applyFilter } from '../../core/storage/history/filterSql';
 import {
-  applyFilter,
-  decodeCursor,
-  encodeCursor,
   narrowFilter,
   SCOPE_COLUMNS,
-  toStorableRow,
-  type HistoryFilter,
-  type PipelineScope,
-} from '../../core';
+} from '../../core/storage/history/narrowFilter';
+import type { HistoryFilter } from '../../core/storage/history/records';
+import { toStorableRow } from '../../core/storage/history/storable';
+import type { PipelineScope } from '../../core/storage/usage/usage';
 
 export interface TargetRecord {
   entityRef: string;

@@ -1,16 +1,18 @@
 import type { BatchTarget } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  getErrorMessage,
   getRunFiles,
-  loadAttempt,
-  type AllowedWorkloads,
-  type CallContext,
   type ReadOptions,
-  RunFiles,
-  toArchivedRun,
-  type CoreServices,
-  type WorkloadSnapshot,
-} from '../../core';
+} from '../../core/api/artifacts/readArtifacts';
+import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
+import { loadAttempt } from '../../core/api/workloads/readWorkloads';
+import type { WorkloadSnapshot } from '../../core/api/workloads/WorkloadSnapshot';
+import { getErrorMessage } from '../../core/domain/text';
+import { RunFiles } from '../../core/storage/runFiles/RunFiles';
+import { toArchivedRun } from '../../core/storage/runFiles/storedRun';
+import type {
+  CallContext,
+  CoreServices,
+} from '../../core/wiring/createCoreServices';
 import { findReported, type TrackedPullRequest } from '../pullRequests';
 
 export type TargetResult = Pick<

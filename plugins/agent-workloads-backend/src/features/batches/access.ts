@@ -5,12 +5,12 @@ import {
   agentWorkloadRerunPermission,
   agentWorkloadStopPermission,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { WorkloadResource } from '../../core/api/permissions/resource';
 import {
   VIEW_PERMISSIONS,
-  type CallContext,
   type CallerWith,
-  type WorkloadResource,
-} from '../../core';
+} from '../../core/api/workloads/CallerResolver';
+import type { CallContext } from '../../core/wiring/createCoreServices';
 import type { BatchReader, TargetProgress } from './BatchReader';
 import type { BatchRecord } from './BatchStore';
 

@@ -1,4 +1,4 @@
-import type { WorkloadRef } from '../../core';
+import type { WorkloadRef } from '../../core/api/permissions/resource';
 import type { BatchRecord, BatchStore } from './BatchStore';
 import { findBatches } from './findBatches';
 

@@ -1,16 +1,15 @@
 import { ConflictError, InputError, NotAllowedError } from '@backstage/errors';
 import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  FALLBACK_GATE_SECONDS,
-  launchWorkload,
   runWorkloadAgain,
   stopWorkload,
-  computeSpecDigest,
-  getErrorMessage,
-  mapLimited,
-  normalizeTargetRef,
-  truncate,
-} from '../../core';
+} from '../../core/api/workloads/controlWorkload';
+import { launchWorkload } from '../../core/api/workloads/launchWorkload';
+import { FALLBACK_GATE_SECONDS } from '../../core/domain/pipeline/gateSeconds';
+import { normalizeTargetRef } from '../../core/domain/pipeline/target';
+import { getErrorMessage, truncate } from '../../core/domain/text';
+import { computeSpecDigest } from '../../core/domain/workload/spec';
+import { mapLimited } from '../../core/storage/runFiles/mapLimited';
 import { hasEnded } from '../pullRequests';
 import {
   readVisibleBatch,

@@ -4,13 +4,10 @@ import {
   agentWorkloadCreatePermission,
   type BatchRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  assertCacheSynced,
-  assertNotConnected,
-  computeDigest,
-  createTemplateLookup,
-  getClusterOrThrow,
-} from '../../core';
+import { assertNotConnected } from '../../core/api/inventory/assertNotConnected';
+import { computeDigest } from '../../core/domain/digest';
+import { assertCacheSynced, getClusterOrThrow } from '../../core/kube/Clusters';
+import { createTemplateLookup } from '../../core/kube/templates';
 import { hasEnded } from '../pullRequests';
 import { readVisibleBatch } from './access';
 import { listBatchAuthors } from './authors';

@@ -3,15 +3,15 @@ import {
   ANNOTATIONS,
   type BatchRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { generateWorkloadName } from '../../core/api/workloads/buildLaunchSpec';
+import type { WorkflowTemplate } from '../../core/domain/argo/types';
+import { sha256Hex } from '../../core/domain/digest';
+import { listTemplateParameters } from '../../core/domain/pipeline/connected/templateParameters';
+import { listUserParameters } from '../../core/domain/pipeline/preflightParameters';
 import {
-  generateWorkloadName,
   getTargetParameter,
-  listTemplateParameters,
-  listUserParameters,
   normalizeTargetRef,
-  sha256Hex,
-  type WorkflowTemplate,
-} from '../../core';
+} from '../../core/domain/pipeline/target';
 import type { BatchRecord } from './BatchStore';
 
 /** Validates what all targets share, and names their workloads. The launcher validates each target. */

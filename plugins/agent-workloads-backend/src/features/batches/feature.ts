@@ -9,13 +9,11 @@ import { BatchQueue } from './BatchQueue';
 import { BatchReader } from './BatchReader';
 import { findRelatedWorkloads } from './relatedWorkloads';
 import { TargetResults } from './TargetResults';
-import {
-  getValidatedQuery,
-  type CoreServices,
-  type ExtensionRegistry,
-  type RouteHelpers,
-  type StartLimit,
-} from '../../core';
+import type { StartLimit } from '../../core/admission/admission';
+import type { RouteHelpers } from '../../core/api/rest/handlers';
+import { getValidatedQuery } from '../../core/api/rest/requestParams';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { type BatchContext, listBatches, getBatch } from './queries';
 import { controlBatch, runTargets } from './commands';
 import { createBatch } from './createBatch';

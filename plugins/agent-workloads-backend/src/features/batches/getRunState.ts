@@ -1,5 +1,6 @@
 import type { BatchTarget } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { type WorkloadSnapshot, CATALOG_UNAVAILABLE } from '../../core';
+import type { WorkloadSnapshot } from '../../core/api/workloads/WorkloadSnapshot';
+import { CATALOG_UNAVAILABLE } from '../../core/reconciler/resolveTarget';
 import type { TargetRecord } from './BatchStore';
 
 export type TargetState = BatchTarget['state'];

@@ -8,14 +8,14 @@ import {
   type PullRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { BackstageUserPrincipal } from '@backstage/backend-plugin-api';
+import type { HttpCaller } from '../../core/api/rest/handlers';
+import type { WorkloadSnapshot } from '../../core/api/workloads/WorkloadSnapshot';
 import {
-  mapLimited,
   toWorkloadSummary,
   truncateObjective,
-  type CallContext,
-  type HttpCaller,
-  type WorkloadSnapshot,
-} from '../../core';
+} from '../../core/api/workloads/workloadViews';
+import { mapLimited } from '../../core/storage/runFiles/mapLimited';
+import type { CallContext } from '../../core/wiring/createCoreServices';
 import { toPullRequestView, type WorkloadPullRequest } from '../pullRequests';
 import { readVisibleBatch, type VisibleBatch } from './access';
 import { describeDiffMismatch } from './describeDiffMismatch';

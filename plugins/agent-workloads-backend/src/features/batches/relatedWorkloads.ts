@@ -3,7 +3,8 @@ import {
   agentWorkloadReadPermission,
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { toArchivedResource, type RelatedWorkload } from '../../core';
+import { toArchivedResource } from '../../core/api/workloads/WorkloadSnapshot';
+import type { RelatedWorkload } from '../../core/reconciler/relatedWorkloads';
 import type { BatchReader, TargetStatus } from './BatchReader';
 import type { BatchRecord, BatchStore, TargetRecord } from './BatchStore';
 import type { UserContext } from './queries';

@@ -7,7 +7,7 @@ import {
 import { mockCredentials } from '@backstage/backend-test-utils';
 import request from 'supertest';
 import { parse } from 'yaml';
-import { hasErrorName } from '../../core';
+import { hasErrorName } from '../../core/runtime/hasErrorName';
 import { toKubeTimestamp } from '../../core/domain/time';
 import { reconcile } from '../../core/reconciler/reconcile';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';

@@ -4,24 +4,22 @@ import {
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
+import type { PendingStart, StartHold } from '../../core/admission/admission';
+import { findPipelineOwner } from '../../core/api/inventory/findPipelineOwner';
+import type { WorkflowTemplate } from '../../core/domain/argo/types';
+import { readBudget } from '../../core/domain/pipeline/budget';
+import { toLocalDay } from '../../core/domain/rules/days';
+import { getErrorMessage, truncate } from '../../core/domain/text';
+import { assertCacheSynced } from '../../core/kube/Clusters';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
 import {
-  assertCacheSynced,
   createTemplateLookup,
-  findPipelineOwner,
   findWorkloadTemplate,
-  getErrorMessage,
-  hasErrorName,
-  ignoreNotFound,
-  readBudget,
-  toLocalDay,
-  truncate,
-  type ClusterStore,
-  type CoreServices,
-  type PendingStart,
-  type StartHold,
-  type UsageLoss,
-  type WorkflowTemplate,
-} from '../../core';
+} from '../../core/kube/templates';
+import { hasErrorName } from '../../core/runtime/hasErrorName';
+import { ignoreNotFound } from '../../core/runtime/ignoreNotFound';
+import type { UsageLoss } from '../../core/storage/usage/UsageStore';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { buildNotificationScope, TOPICS } from '../notifications';
 import {
   getApproval,

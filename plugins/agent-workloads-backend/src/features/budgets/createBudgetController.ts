@@ -1,10 +1,8 @@
 import { stringifyError } from '@backstage/errors';
-import {
-  createControllerService,
-  type ClusterStore,
-  type Service,
-  type WakeWorkloads,
-} from '../../core';
+import type { WakeWorkloads } from '../../core/admission/admission';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { createControllerService } from '../../core/runtime/createControllerService';
+import type { Service } from '../../core/runtime/Service';
 import {
   findHold,
   getBudgetKey,

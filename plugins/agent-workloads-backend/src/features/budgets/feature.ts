@@ -1,6 +1,8 @@
 import { BudgetStore } from './BudgetStore';
 import { createBudgetController } from './createBudgetController';
-import type { CoreServices, ExtensionRegistry, StartLimit } from '../../core';
+import type { StartLimit } from '../../core/admission/admission';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { checkBudget } from './budgets';
 
 /** Limits what a pipeline spends on models in a calendar month. */

@@ -2,7 +2,8 @@ import type {
   Approval,
   ApprovalRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { addDays, type PipelineScope, type UsageSum } from '../../core';
+import { addDays } from '../../core/domain/rules/days';
+import type { PipelineScope, UsageSum } from '../../core/storage/usage/usage';
 
 export type BudgetKey = PipelineScope & { month: string };
 

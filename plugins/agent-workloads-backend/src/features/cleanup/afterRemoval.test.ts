@@ -8,7 +8,8 @@ import { mockCredentials } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
 import { parse } from 'yaml';
-import { RUN_RETRIED, toKubeTimestamp } from '../../core';
+import { toKubeTimestamp } from '../../core/domain/time';
+import { RUN_RETRIED } from '../../core/domain/workload/observed';
 import {
   agentWorkloadConditions,
   createAgentWorkloadConditionalDecision,

@@ -1,9 +1,7 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  type ClusterStore,
-  type CoreServices,
-  isExternalRun,
-} from '../../core';
+import { isExternalRun } from '../../core/domain/workload/externalRun';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { DAY_MS, getDueTime } from './dueTime';
 
 const ADVISED_DAYS = 30;

@@ -1,12 +1,10 @@
 import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  archiveEndedAttempt,
-  isExternalRun,
-  type ObjectRef,
-  recordLaunchKey,
-  verifyLaunchRequester,
-  verifyScheduledBy,
-} from '../../core';
+import { recordLaunchKey } from '../../core/api/workloads/recordLaunchKey';
+import { isExternalRun } from '../../core/domain/workload/externalRun';
+import { verifyLaunchRequester } from '../../core/domain/workload/seals/launch';
+import { verifyScheduledBy } from '../../core/domain/workload/seals/scheduledBy';
+import type { ObjectRef } from '../../core/kube/storedObjects';
+import { archiveEndedAttempt } from '../../core/reconciler/archiveEndedAttempt';
 import { completeRecords } from './completeRecords';
 import { getDueTime, getEndTime } from './dueTime';
 import { type CleanupContext, isStillNeeded } from './isStillNeeded';

@@ -4,7 +4,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { mockServices } from '@backstage/backend-test-utils';
 import type { JsonObject } from '@backstage/types';
-import type { Workflow } from '../../core';
+import type { Workflow } from '../../core/domain/argo/types';
 import { aWorkload, TEST_SEALS } from '../../testUtils';
 import { aSchedule } from '../../testUtils/aSchedule';
 import { aScheduled } from '../../testUtils/aScheduled';

@@ -2,12 +2,10 @@ import {
   LABELS,
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  canonicalJson,
-  RUN_RETRIED,
-  type AttemptRecord,
-  type CoreServices,
-} from '../../core';
+import { canonicalJson } from '../../core/domain/digest';
+import { RUN_RETRIED } from '../../core/domain/workload/observed';
+import type { AttemptRecord } from '../../core/storage/history/records';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { BatchReader } from '../batches';
 
 /** Stores what only the resource knows, before it is removed. `record` is its last attempt. Usually writes nothing. */

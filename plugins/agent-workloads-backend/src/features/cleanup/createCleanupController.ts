@@ -1,14 +1,11 @@
 import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
-import {
-  type ClusterStore,
-  type CoreServices,
-  createControllerService,
-  isAwaitingAccess,
-  parseQueueKey,
-  type Service,
-  toQueueKey,
-} from '../../core';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { isAwaitingAccess } from '../../core/kube/isAwaitingAccess';
+import { parseQueueKey, toQueueKey } from '../../core/reconciler/queueKeys';
+import { createControllerService } from '../../core/runtime/createControllerService';
+import type { Service } from '../../core/runtime/Service';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { cleanUpWorkload } from './cleanUpWorkload';
 import { createRateLimiter } from './createRateLimiter';
 import { createRemovalLog } from './createRemovalLog';

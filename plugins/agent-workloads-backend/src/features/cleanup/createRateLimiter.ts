@@ -1,4 +1,4 @@
-import type { Clock } from '../../core';
+import type { Clock } from '../../core/runtime/Clock';
 
 const WINDOW_MS = 60_000;
 

@@ -1,5 +1,5 @@
 import type { LoggerService } from '@backstage/backend-plugin-api';
-import type { Clock } from '../../core';
+import type { Clock } from '../../core/runtime/Clock';
 
 const INTERVAL_MS = 60_000;
 

@@ -2,7 +2,8 @@ import {
   type AgentWorkload,
   isFinalPhase,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { computeStanding, isExternalRun } from '../../core';
+import { isExternalRun } from '../../core/domain/workload/externalRun';
+import { computeStanding } from '../../core/domain/workload/standing';
 import { hasBackendMark, isApplied } from './origin';
 
 export const DAY_MS = 24 * 60 * 60_000;

@@ -4,14 +4,16 @@ import {
   LABELS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  type ClusterStore,
-  type CoreServices,
   getNextMinute,
   getScheduledTime,
-  listOwnedWorkflows,
+} from '../../core/domain/workload/launch/scheduledNames';
+import {
   mayHaveHeld,
   toStopTarget,
-} from '../../core';
+} from '../../core/domain/workload/storedStops';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { listOwnedWorkflows } from '../../core/reconciler/findRun';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { hasEnded, PullRequestStore } from '../pullRequests';
 import { getApprovalOfWorkload } from '../requests';
 import { planSchedule } from '../schedules';

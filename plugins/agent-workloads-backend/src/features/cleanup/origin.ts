@@ -4,11 +4,9 @@ import {
   LABELS,
   type ObjectMeta,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  getScheduledTime,
-  isExternalRun,
-  type ManagedFields,
-} from '../../core';
+import { isExternalRun } from '../../core/domain/workload/externalRun';
+import { getScheduledTime } from '../../core/domain/workload/launch/scheduledNames';
+import type { ManagedFields } from '../../core/kube/ClusterObjects';
 
 /** Only a live read has the field managers. The cache drops them. */
 interface LiveMetadata extends ObjectMeta {

@@ -1,4 +1,5 @@
-import type { CoreServices, ExtensionRegistry } from '../../core';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { watchUsage } from './watchUsage';
 
 /** Reports what model calls cost as metrics. */

@@ -1,10 +1,10 @@
 import { metrics, type Meter } from '@opentelemetry/api';
-import {
-  toLocalDay,
-  addUp,
-  type UsageStore,
-  type UsageOfDay,
-} from '../../core';
+import { toLocalDay } from '../../core/domain/rules/days';
+import { addUp } from '../../core/storage/usage/usage';
+import type {
+  UsageStore,
+  UsageOfDay,
+} from '../../core/storage/usage/UsageStore';
 
 /** Gauges from the database, because a counter loses a pipeline's first run after each restart. No label comes from a step. */
 export function watchUsage(

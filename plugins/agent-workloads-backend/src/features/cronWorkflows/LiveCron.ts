@@ -1,16 +1,16 @@
 import type { CronWorkflowView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { WorkloadRef } from '../../core/api/permissions/resource';
+import type { CronWorkflow } from '../../core/domain/argo/cronWorkflow';
+import type { Workflow } from '../../core/domain/argo/types';
+import { withoutMalformedFields } from '../../core/domain/argo/withoutMalformedFields';
+import { isRecord } from '../../core/domain/isRecord';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
+import { TRIGGER_LABELS } from '../../core/domain/run/triggerLabels';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
 import {
   findCronProblem,
-  isRecord,
-  TRIGGER_LABELS,
-  withoutMalformedFields,
-  type ClusterStore,
-  type Connection,
   type CronProblem,
-  type CronWorkflow,
-  type Workflow,
-  type WorkloadRef,
-} from '../../core';
+} from '../../core/kube/findCronProblem';
 
 /** A CronWorkflow from a cluster's cache. */
 export interface LiveCron {

@@ -3,16 +3,18 @@ import {
   type CronWorkflowView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  computeStanding,
+  toResourceRef,
+  type WorkloadRef,
+} from '../../core/api/permissions/resource';
+import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
+import {
   LAST_RUNS,
   mergeLastRuns,
-  toResourceRef,
-  type AllowedWorkloads,
-  type CallContext,
-  type History,
-  type LiveWorkload,
-  type WorkloadRef,
-} from '../../core';
+} from '../../core/api/workloads/listPipelineActivity';
+import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import { computeStanding } from '../../core/domain/workload/standing';
+import type { History } from '../../core/storage/history/History';
+import type { CallContext } from '../../core/wiring/createCoreServices';
 
 /** The last finished runs that are in the cluster, newest first, by the resource ref of their CronWorkflow. */
 export type LiveResults = ReadonlyMap<string, readonly LiveWorkload[]>;

@@ -1,16 +1,14 @@
 import type { CronWorkflowView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  CONTENT_PERMISSIONS,
-  createRunMask,
-  createTemplateLookup,
-  listRunParameters,
-  maskRunParameters,
-  truncate,
-  withoutMalformedFields,
-  type AllowedWorkloads,
-  type CallContext,
-  type Workflow,
-} from '../../core';
+import { createRunMask } from '../../core/api/masking/createRunMask';
+import { CONTENT_PERMISSIONS } from '../../core/api/masking/disclosure';
+import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
+import { maskRunParameters } from '../../core/api/workloads/showParameters';
+import type { Workflow } from '../../core/domain/argo/types';
+import { withoutMalformedFields } from '../../core/domain/argo/withoutMalformedFields';
+import { listRunParameters } from '../../core/domain/run/runParameters';
+import { truncate } from '../../core/domain/text';
+import { createTemplateLookup } from '../../core/kube/templates';
+import type { CallContext } from '../../core/wiring/createCoreServices';
 import type { LiveCron } from './LiveCron';
 
 type Parameter = NonNullable<CronWorkflowView['parameters']>[number];

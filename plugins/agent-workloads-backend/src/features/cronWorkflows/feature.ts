@@ -1,9 +1,9 @@
 import {
   getValidatedQuery,
   parseObjectRefParams,
-  type CoreServices,
-  type ExtensionRegistry,
-} from '../../core';
+} from '../../core/api/rest/requestParams';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { getCronWorkflow, listCronWorkflows } from './queries';
 
 /** Shows the Argo CronWorkflows of connected namespaces. It never changes one. */

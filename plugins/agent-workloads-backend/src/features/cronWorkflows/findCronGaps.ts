@@ -1,11 +1,9 @@
 import type { Gap } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  summarizeGaps,
-  type AllowedNamespaces,
-  type AllowedWorkloads,
-  type Clusters,
-  type ClusterStore,
-} from '../../core';
+import { summarizeGaps } from '../../core/api/inventory/patternGaps';
+import type { AllowedNamespaces } from '../../core/api/permissions/NamespacePermissions';
+import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
+import type { Clusters } from '../../core/kube/Clusters';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
 
 export interface CronViewer {
   readable: AllowedWorkloads;

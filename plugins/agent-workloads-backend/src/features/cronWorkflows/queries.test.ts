@@ -2,7 +2,7 @@ import type { CronWorkflowView } from '@agent-workloads/backstage-plugin-agent-w
 import { mockCredentials } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
-import { TRIGGER_LABELS } from '../../core';
+import { TRIGGER_LABELS } from '../../core/domain/run/triggerLabels';
 import { anArchivedAttempt } from '../../core/wiring/__testUtils__/anArchivedAttempt';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { aTemplate, aWorkload } from '../../testUtils';

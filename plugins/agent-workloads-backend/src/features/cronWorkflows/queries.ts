@@ -6,16 +6,16 @@ import {
   type ListCronWorkflowsQuery,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { NotFoundError, ServiceUnavailableError } from '@backstage/errors';
+import { CONTENT_PERMISSIONS } from '../../core/api/masking/disclosure';
 import {
-  CONTENT_PERMISSIONS,
-  getClusterOrThrow,
-  isCronEnabled,
-  paginateRows,
   toResourceRef,
-  type AllowedWorkloads,
-  type CallContext,
   type WorkloadRef,
-} from '../../core';
+} from '../../core/api/permissions/resource';
+import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
+import { paginateRows } from '../../core/api/workloads/paginateRows';
+import { isCronEnabled } from '../../core/domain/argo/cronWorkflow';
+import { getClusterOrThrow } from '../../core/kube/Clusters';
+import type { CallContext } from '../../core/wiring/createCoreServices';
 import { indexLiveResults, loadLastRuns, type LiveResults } from './cronRuns';
 import {
   getValueAccess,

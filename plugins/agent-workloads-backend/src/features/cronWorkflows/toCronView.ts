@@ -1,12 +1,12 @@
 import type { CronWorkflowView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   isCronEnabled,
-  isShownRun,
   listCronSchedules,
   listCronTimes,
-  toKubeTimestamp,
   type CronWorkflow,
-} from '../../core';
+} from '../../core/domain/argo/cronWorkflow';
+import { toKubeTimestamp } from '../../core/domain/time';
+import { isShownRun } from '../../core/domain/workload/externalRun';
 import type { LiveCron } from './LiveCron';
 
 interface Facts extends Pick<CronWorkflowView, 'lastRuns' | 'problem'> {

@@ -17,26 +17,27 @@ import {
   type WorkloadPage,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
+  CONTENT_PERMISSIONS,
+  type ContentAccess,
+} from '../../core/api/masking/disclosure';
+import type { AllowedNamespaces } from '../../core/api/permissions/NamespacePermissions';
+import {
   assertInteractive,
   assertPerson,
-  canonicalJson,
-  CONTENT_PERMISSIONS,
-  type ClusterStore,
-  describeReadOnly,
-  getClusterOrThrow,
-  getClusterTemplates,
-  isReachable,
-  paginateRows,
-  queryLiveWorkloads,
-  toWorkloadSummary,
   VIEW_PERMISSIONS,
-  type AllowedNamespaces,
   type Caller,
   type CallOptions,
-  type ContentAccess,
-  type CoreServices,
-  type StoredStop,
-} from '../../core';
+} from '../../core/api/workloads/CallerResolver';
+import { paginateRows } from '../../core/api/workloads/paginateRows';
+import { queryLiveWorkloads } from '../../core/api/workloads/queryLiveWorkloads';
+import { toWorkloadSummary } from '../../core/api/workloads/workloadViews';
+import { canonicalJson } from '../../core/domain/digest';
+import { describeReadOnly } from '../../core/domain/pipeline/connected/readOnly';
+import type { StoredStop } from '../../core/domain/workload/storedStops';
+import { getClusterOrThrow, isReachable } from '../../core/kube/Clusters';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { getClusterTemplates } from '../../core/kube/templates';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import {
   findRemainingWork,
   listCoveredWorkloads,

@@ -1,10 +1,8 @@
 import { metrics } from '@opentelemetry/api';
-import {
-  getValidatedQuery,
-  StopRegistry,
-  type CoreServices,
-  type ExtensionRegistry,
-} from '../../core';
+import { getValidatedQuery } from '../../core/api/rest/requestParams';
+import { StopRegistry } from '../../core/kube/StopRegistry';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { AuthorizedStops } from './AuthorizedStops';
 
 /** Stops everything, one environment or one pipeline, until a person releases it. */

@@ -3,21 +3,20 @@ import {
   type EmergencyStop,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ForwardedError } from '@backstage/errors';
+import type { WorkloadResource } from '../../core/api/permissions/resource';
+import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import { describeReadOnly } from '../../core/domain/pipeline/connected/readOnly';
+import { getErrorMessage, truncate } from '../../core/domain/text';
+import { isExternalRun } from '../../core/domain/workload/externalRun';
 import {
-  type CoreServices,
   covers,
-  describeReadOnly,
-  getErrorMessage,
-  isExternalRun,
-  isReachable,
-  type LiveWorkload,
-  mapLimited,
-  type StopRegistry,
   type StoredStop,
   toStopTarget,
-  truncate,
-  type WorkloadResource,
-} from '../../core';
+} from '../../core/domain/workload/storedStops';
+import { isReachable } from '../../core/kube/Clusters';
+import type { StopRegistry } from '../../core/kube/StopRegistry';
+import { mapLimited } from '../../core/storage/runFiles/mapLimited';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { isProgressing } from './isProgressing';
 import { listDisconnectedRuns } from './listDisconnectedRuns';
 

@@ -4,17 +4,16 @@ import type {
   RevocationResult,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
-import {
-  applyFilter,
-  decodeCursor,
-  encodeCursor,
-  revokeApprovals,
-  truncateObjective,
-  type AttemptRecord,
-  type CoreServices,
-  type HistoryFilter,
-  type StoredStop,
-} from '../../core';
+import { revokeApprovals } from '../../core/api/workloads/controlWorkload';
+import { truncateObjective } from '../../core/api/workloads/workloadViews';
+import type { StoredStop } from '../../core/domain/workload/storedStops';
+import { decodeCursor, encodeCursor } from '../../core/storage/history/cursor';
+import { applyFilter } from '../../core/storage/history/filterSql';
+import type {
+  AttemptRecord,
+  HistoryFilter,
+} from '../../core/storage/history/records';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 
 export interface HeldApprovalQuery {
   received?: boolean;

@@ -1,4 +1,6 @@
-import { listTimedWaits, type LiveWorkload, readNodes } from '../../core';
+import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import { listTimedWaits } from '../../core/domain/argo/nodes/listTimedWaits';
+import { readNodes } from '../../core/domain/argo/nodes/nodes';
 
 /** True if Argo runs the workload's steps, or will go on with them although nobody decides. */
 export function isProgressing({ state, workflow }: LiveWorkload): boolean {

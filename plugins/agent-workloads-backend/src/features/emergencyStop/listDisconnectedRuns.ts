@@ -1,10 +1,10 @@
+import type { WorkloadResource } from '../../core/api/permissions/resource';
+import { isExternalRun } from '../../core/domain/workload/externalRun';
 import {
-  type CoreServices,
   covers,
-  isExternalRun,
   type StoredStop,
-  type WorkloadResource,
-} from '../../core';
+} from '../../core/domain/workload/storedStops';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 
 /**
  * The launched runs that hadn't ended when their namespace lost its pattern's label. Only the archive knows them. One that

@@ -1,9 +1,7 @@
-import {
-  buildShutdownPatch,
-  isExternalRun,
-  type LiveWorkload,
-  mapLimited,
-} from '../../core';
+import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import { isExternalRun } from '../../core/domain/workload/externalRun';
+import { buildShutdownPatch } from '../../core/kube/stopWorkflow';
+import { mapLimited } from '../../core/storage/runFiles/mapLimited';
 import { isProgressing } from './isProgressing';
 
 const CONCURRENCY = 32;

@@ -1,16 +1,17 @@
 import { ForwardedError, stringifyError } from '@backstage/errors';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { getNamespaceState } from '../../core/kube/getNamespaceState';
+import type { ObjectRef } from '../../core/kube/storedObjects';
+import { parseQueueKey, toQueueKey } from '../../core/reconciler/queueKeys';
+import {
+  Controller,
+  type ControllerOptions,
+} from '../../core/runtime/Controller';
 import {
   GATELESS_RETENTION_MS,
-  Controller,
-  getNamespaceState,
-  parseQueueKey,
-  toQueueKey,
   WatermarkStore,
-  type ClusterStore,
-  type ControllerOptions,
-  type CoreServices,
-  type ObjectRef,
-} from '../../core';
+} from '../../core/storage/WatermarkStore';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { GatePriority } from './GatePriority';
 import { RUN_LIMITS } from './limits';
 import { Refusals } from './Refusals';

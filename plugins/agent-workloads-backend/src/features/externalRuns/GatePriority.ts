@@ -1,12 +1,12 @@
+import type { Workflow } from '../../core/domain/argo/types';
 import {
   getExternalWorkloadName,
-  isAwaitingAccess,
   needsWorkload,
-  type ClusterStore,
-  type CoreServices,
-  type ObjectRef,
-  type Workflow,
-} from '../../core';
+} from '../../core/domain/workload/externalRun';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { isAwaitingAccess } from '../../core/kube/isAwaitingAccess';
+import type { ObjectRef } from '../../core/kube/storedObjects';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 
 const MAX_PAUSE_MS = 2_000;
 

@@ -1,9 +1,7 @@
-import {
-  isShownRun,
-  type Connection,
-  type Workflow,
-  withoutMalformedFields,
-} from '../../core';
+import type { Workflow } from '../../core/domain/argo/types';
+import { withoutMalformedFields } from '../../core/domain/argo/withoutMalformedFields';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
+import { isShownRun } from '../../core/domain/workload/externalRun';
 import type { RunLimits } from './limits';
 
 /** Identifies a finished Workflow, without its nodes. The times are in milliseconds. */

@@ -1,4 +1,4 @@
-import { TRIGGER_LABELS } from '../../core';
+import { TRIGGER_LABELS } from '../../core/domain/run/triggerLabels';
 import { aWorkload } from '../../testUtils';
 import { RUN_LIMITS } from './limits';
 import { RecordIndex } from './RecordIndex';

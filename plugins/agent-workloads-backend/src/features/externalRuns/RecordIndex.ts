@@ -2,7 +2,9 @@ import {
   type AgentWorkload,
   isFinalPhase,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { isExternalRun, type ObjectRef, TRIGGER_LABELS } from '../../core';
+import { TRIGGER_LABELS } from '../../core/domain/run/triggerLabels';
+import { isExternalRun } from '../../core/domain/workload/externalRun';
+import type { ObjectRef } from '../../core/kube/storedObjects';
 
 type RecordRef = ObjectRef & { uid: string };
 

@@ -1,6 +1,7 @@
 import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
-import type { ClusterStore, CoreServices } from '../../core';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { cleanUpWorkload } from '../cleanup';
 import type { RunLimits } from './limits';
 import { RecordIndex } from './RecordIndex';

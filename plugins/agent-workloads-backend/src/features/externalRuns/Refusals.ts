@@ -1,4 +1,4 @@
-import type { ObjectRef } from '../../core';
+import type { ObjectRef } from '../../core/kube/storedObjects';
 
 const FIRST_PAUSE_MS = 1_000;
 const MAX_PAUSE_MS = 5 * 60_000;

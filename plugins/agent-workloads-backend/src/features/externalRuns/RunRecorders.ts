@@ -1,14 +1,14 @@
 import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Workflow } from '../../core/domain/argo/types';
+import { MAX_END_DELAY_MS } from '../../core/domain/workload/externalRun';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { isAwaitingAccess } from '../../core/kube/isAwaitingAccess';
+import type { ObjectRef } from '../../core/kube/storedObjects';
 import {
-  isAwaitingAccess,
-  MAX_END_DELAY_MS,
   WatermarkStore,
-  type ClusterStore,
-  type CoreServices,
-  type ObjectRef,
   type Watermark,
-  type Workflow,
-} from '../../core';
+} from '../../core/storage/WatermarkStore';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import type { RunLimits } from './limits';
 import { RecordLimiter } from './RecordLimiter';
 import { RunRecorder, type RecordResult, type RunSource } from './RunRecorder';

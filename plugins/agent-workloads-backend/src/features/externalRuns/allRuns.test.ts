@@ -1,7 +1,9 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import request from 'supertest';
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { listSkippedRuns, type Connection, type Workflow } from '../../core';
+import { listSkippedRuns } from '../../core/api/inventory/listSkippedRuns';
+import type { Workflow } from '../../core/domain/argo/types';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
 import { reconcile } from '../../core/reconciler/reconcile';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';

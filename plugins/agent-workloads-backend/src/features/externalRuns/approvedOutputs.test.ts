@@ -1,5 +1,5 @@
 import type { AgentWorkloadStatus } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ArgoNode, Workflow } from '../../core';
+import type { ArgoNode, Workflow } from '../../core/domain/argo/types';
 import { packNodes } from '../../core/domain/argo/nodes/nodes';
 import {
   aConnectedNamespace,

@@ -1,4 +1,4 @@
-import type { Workflow } from '../../core';
+import type { Workflow } from '../../core/domain/argo/types';
 import { reconcile } from '../../core/reconciler/reconcile';
 import { until } from '../../testUtils/until';
 import {

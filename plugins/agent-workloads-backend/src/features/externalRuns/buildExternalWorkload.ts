@@ -1,16 +1,16 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { createRunMask } from '../../core/api/masking/createRunMask';
+import { readArgoTitle } from '../../core/domain/argo/argoTitle';
+import type { Workflow } from '../../core/domain/argo/types';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
+import { KUBERNETES_ID_LABEL } from '../../core/domain/run/kubernetesId';
+import { listRunParameters } from '../../core/domain/run/runParameters';
+import { TRIGGER_LABELS } from '../../core/domain/run/triggerLabels';
 import {
-  type Connection,
-  createRunMask,
   getExternalWorkloadName,
-  KUBERNETES_ID_LABEL,
-  listRunParameters,
-  type NewWorkload,
-  readArgoTitle,
-  type Workflow,
   listSeriesNames,
-  TRIGGER_LABELS,
-} from '../../core';
+} from '../../core/domain/workload/externalRun';
+import type { NewWorkload } from '../../core/kube/storedObjects';
 import { readCreator } from './creator';
 
 const OBJECT_NAME = /^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$/;

@@ -1,4 +1,6 @@
-import type { ClusterStore, CoreServices, Service } from '../../core';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { Service } from '../../core/runtime/Service';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { AllRunsController } from './AllRunsController';
 
 /** Each term as the leader starts with new queues and recorders. */

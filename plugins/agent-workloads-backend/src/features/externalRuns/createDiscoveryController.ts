@@ -1,19 +1,18 @@
 import { stringifyError } from '@backstage/errors';
+import type { Workflow } from '../../core/domain/argo/types';
 import {
-  type ClusterStore,
-  type CoreServices,
-  createControllerService,
   getExternalWorkloadName,
-  isAwaitingAccess,
   needsWorkload,
-  type ObjectRef,
-  parseQueueKey,
-  type Service,
-  toQueueKey,
   hasGateFromBeforeRetry,
   wasRetried,
-  type Workflow,
-} from '../../core';
+} from '../../core/domain/workload/externalRun';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { isAwaitingAccess } from '../../core/kube/isAwaitingAccess';
+import type { ObjectRef } from '../../core/kube/storedObjects';
+import { parseQueueKey, toQueueKey } from '../../core/reconciler/queueKeys';
+import { createControllerService } from '../../core/runtime/createControllerService';
+import type { Service } from '../../core/runtime/Service';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { createExternalWorkload } from './createExternalWorkload';
 
 /** Creates a workload for each Workflow that started elsewhere and waits at a gate. */

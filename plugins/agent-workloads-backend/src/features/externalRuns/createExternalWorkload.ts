@@ -1,13 +1,11 @@
-import {
-  findLabeledUsers,
-  hasErrorName,
-  isExternalRun,
-  listCreatorValues,
-  type ClusterStore,
-  type Connection,
-  type CoreServices,
-  type Workflow,
-} from '../../core';
+import { findLabeledUsers } from '../../core/api/workloads/findLabeledUsers';
+import type { Workflow } from '../../core/domain/argo/types';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
+import { listCreatorValues } from '../../core/domain/run/creatorLabels';
+import { isExternalRun } from '../../core/domain/workload/externalRun';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { hasErrorName } from '../../core/runtime/hasErrorName';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { buildExternalWorkload } from './buildExternalWorkload';
 
 /** Creates the workload that follows a Workflow, unless it exists. */

@@ -1,4 +1,5 @@
-import { CREATOR_LABELS, type Workflow } from '../../core';
+import type { Workflow } from '../../core/domain/argo/types';
+import { CREATOR_LABELS } from '../../core/domain/run/creatorLabels';
 
 type Creator = Partial<Record<'subject' | 'email' | 'username', string>>;
 

@@ -1,6 +1,6 @@
 import { NO_DEADLINE } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ForwardedError } from '@backstage/errors';
-import type { Connection } from '../../core';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
 import { AccessDeniedError } from '../../core/storage/artifacts/AccessDeniedError';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import { until } from '../../testUtils/until';

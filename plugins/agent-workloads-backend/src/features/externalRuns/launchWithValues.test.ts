@@ -2,8 +2,7 @@ import { agentWorkloadArtifactReadPermission } from '@agent-workloads/backstage-
 import { mockCredentials } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
-import type { Workflow } from '../../core';
-import type { ArgoParameter } from '../../core/domain/argo/types';
+import type { Workflow, ArgoParameter } from '../../core/domain/argo/types';
 import { reconcile } from '../../core/reconciler/reconcile';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { aTemplate } from '../../testUtils';

@@ -1,5 +1,6 @@
 import { ForwardedError } from '@backstage/errors';
-import type { Connection, Workflow } from '../../core';
+import type { Workflow } from '../../core/domain/argo/types';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
 import { FakeClock, InMemoryClusterStore } from '../../testUtils';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import { createTestBackend } from '../../testUtils/createTestBackend';

@@ -1,8 +1,6 @@
-import {
-  getNamespaceState,
-  isExternalRun,
-  type CoreServices,
-} from '../../core';
+import { isExternalRun } from '../../core/domain/workload/externalRun';
+import { getNamespaceState } from '../../core/kube/getNamespaceState';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 
 /**
  * Deletes old outside runs that were unfinished when their namespace was disconnected, because nothing would ever end

@@ -1,5 +1,7 @@
 import { isFinalPhase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ClusterStore, CoreServices, ObjectRef } from '../../core';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { ObjectRef } from '../../core/kube/storedObjects';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 
 /** A record that can't be completed must not hold up the others. */
 const MAX_WAIT_MS = 1_000;

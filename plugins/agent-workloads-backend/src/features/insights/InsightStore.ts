@@ -1,15 +1,14 @@
 import type { LoggerService } from '@backstage/backend-plugin-api';
 import { stringifyError } from '@backstage/errors';
 import type { Knex } from 'knex';
+import { addDays, toLocalDay } from '../../core/domain/rules/days';
+import { applyFilter } from '../../core/storage/history/filterSql';
 import {
-  addDays,
   narrowFilter,
   SCOPE_COLUMNS,
-  selectTuples,
-  toLocalDay,
-  applyFilter,
-  type HistoryFilter,
-} from '../../core';
+} from '../../core/storage/history/narrowFilter';
+import type { HistoryFilter } from '../../core/storage/history/records';
+import { selectTuples } from '../../core/storage/selectTuples';
 import { addUp, listEvents, type Sums } from './sums';
 
 const TEAM_COLUMNS = ['cluster', 'namespace', 'pipeline', 'owner'] as const;

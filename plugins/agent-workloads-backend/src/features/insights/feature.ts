@@ -1,8 +1,6 @@
-import {
-  getValidatedQuery,
-  type CoreServices,
-  type ExtensionRegistry,
-} from '../../core';
+import { getValidatedQuery } from '../../core/api/rest/requestParams';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { InsightStore } from './InsightStore';
 import { getInsights } from './getInsights';
 

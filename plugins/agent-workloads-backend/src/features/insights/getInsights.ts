@@ -3,18 +3,19 @@ import {
   agentWorkloadReadPermission,
   type Insights,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { findClusterProblem } from '../../core/api/inventory/cacheGaps';
+import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
+import { addDays, toLocalDay } from '../../core/domain/rules/days';
+import { createTemplateLookup } from '../../core/kube/templates';
 import {
-  addDays,
-  createTemplateLookup,
-  findClusterProblem,
   narrowFilter,
   SCOPE_COLUMNS,
-  toLocalDay,
-  type AllowedWorkloads,
-  type CallContext,
-  type UsageLoss,
-  type UsageOfDay,
-} from '../../core';
+} from '../../core/storage/history/narrowFilter';
+import type {
+  UsageLoss,
+  UsageOfDay,
+} from '../../core/storage/usage/UsageStore';
+import type { CallContext } from '../../core/wiring/createCoreServices';
 import type { DayKey, InsightStore } from './InsightStore';
 import { PullRequestStore } from '../pullRequests';
 import { addUp, getWait, toFigures, type Sums } from './sums';

@@ -3,16 +3,16 @@ import type {
   LongestWait,
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { POLICY_ACTOR } from '../../core/domain/actions/actionRecords';
+import { isBypassOfAttempt } from '../../core/domain/gate/isBypassOfAttempt';
 import {
-  type AttemptRecord,
-  computeStanding,
   getSuppliedAnswers,
-  isBypassOfAttempt,
-  POLICY_ACTOR,
-  readSelection,
   type RecordedResolution,
-  truncate,
-} from '../../core';
+} from '../../core/domain/gate/resolution';
+import { readSelection } from '../../core/domain/gate/selection';
+import { truncate } from '../../core/domain/text';
+import { computeStanding } from '../../core/domain/workload/standing';
+import type { AttemptRecord } from '../../core/storage/history/records';
 
 const COUNTS = [
   ...(['runs', 'failed', 'autoApproved', 'rejectedByPolicy'] as const),

@@ -1,13 +1,13 @@
 import { pipeline } from 'node:stream/promises';
 import type { Router } from 'express';
+import { DownloadLimiter } from '../../core/api/rest/DownloadLimiter';
+import type { RouteHelpers } from '../../core/api/rest/handlers';
 import {
-  DownloadLimiter,
   getValidatedQuery,
   parseAttemptParams,
-  type CoreServices,
-  type ExtensionRegistry,
-  type RouteHelpers,
-} from '../../core';
+} from '../../core/api/rest/requestParams';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { listRunEvents } from './listRunEvents';
 import { openLog } from './openLog';
 

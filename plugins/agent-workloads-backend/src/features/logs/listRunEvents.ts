@@ -1,19 +1,19 @@
 import type { RunEvent } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { AttemptRef } from '../../core/api/artifacts/readArtifacts';
+import { getLogMask } from '../../core/api/masking/createRunMask';
 import {
-  type AttemptRef,
-  type AttemptSnapshot,
-  buildRunEvents,
   CONTENT_PERMISSIONS,
-  type CoreServices,
-  type EventTarget,
   getDisclosure,
-  getLastEventTime,
-  getLogMask,
-  type HttpCaller,
-  listRunPods,
-  loadAttempt,
-  redactEvent,
-} from '../../core';
+} from '../../core/api/masking/disclosure';
+import { redactEvent } from '../../core/api/masking/redactViews';
+import type { HttpCaller } from '../../core/api/rest/handlers';
+import type { AttemptSnapshot } from '../../core/api/workloads/AttemptReader';
+import { loadAttempt } from '../../core/api/workloads/readWorkloads';
+import { getLastEventTime } from '../../core/domain/argo/pods/KubeEvent';
+import { buildRunEvents } from '../../core/domain/run/buildRunEvents';
+import { listRunPods } from '../../core/domain/run/stepLog';
+import type { EventTarget } from '../../core/kube/storedObjects';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 
 /** Lists the Kubernetes and Argo events of an attempt, for callers who may read its workload. */
 export async function listRunEvents(

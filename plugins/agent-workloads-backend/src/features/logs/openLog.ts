@@ -14,21 +14,18 @@ import type {
   ArtifactLocation,
   ArtifactStore,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import {
-  hasErrorName,
-  type AttemptRef,
-  type AttemptSnapshot,
-  type CoreServices,
-  findTry,
-  getLogMask,
-  ignoreNotFound,
-  isInFolder,
-  loadAttempt,
-  readAll,
-  readNodes,
-  type StepTry,
-  takeLastLines,
-} from '../../core';
+import type { AttemptRef } from '../../core/api/artifacts/readArtifacts';
+import { getLogMask } from '../../core/api/masking/createRunMask';
+import type { AttemptSnapshot } from '../../core/api/workloads/AttemptReader';
+import { loadAttempt } from '../../core/api/workloads/readWorkloads';
+import { readNodes } from '../../core/domain/argo/nodes/nodes';
+import { isInFolder } from '../../core/domain/run/RunArtifact';
+import { findTry, type StepTry } from '../../core/domain/run/stepLog';
+import { takeLastLines } from '../../core/kube/TailStream';
+import { hasErrorName } from '../../core/runtime/hasErrorName';
+import { ignoreNotFound } from '../../core/runtime/ignoreNotFound';
+import { readAll } from '../../core/storage/artifacts/readAll';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { readPodLog } from './readPodLog';
 
 /** A step without output sends no response headers, so the API does not wait for them indefinitely. */

@@ -1,13 +1,11 @@
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  FALLBACK_GATE_SECONDS,
-  findPipelineTemplate,
-  getWorkload,
-  launchWorkload,
-  withAuditEvent,
-  listEnvironments,
-  type CoreServices,
-} from '../../core';
+import { listEnvironments } from '../../core/api/inventory/Environments';
+import { launchWorkload } from '../../core/api/workloads/launchWorkload';
+import { getWorkload } from '../../core/api/workloads/readWorkloads';
+import { FALLBACK_GATE_SECONDS } from '../../core/domain/pipeline/gateSeconds';
+import { findPipelineTemplate } from '../../core/kube/templates';
+import { withAuditEvent } from '../../core/runtime/audited';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import {
   listConnectedNamespaces,
   MAX_PATTERN_NAMESPACES,

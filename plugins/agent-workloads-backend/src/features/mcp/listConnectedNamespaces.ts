@@ -1,13 +1,10 @@
-import {
-  type Connection,
-  type CoreServices,
-  findLauncherDenial,
-  hasAllWords,
-  listConnectedTemplates,
-  type PipelineCaller,
-  type ClusterStore,
-  toSearchWords,
-} from '../../core';
+import type { PipelineCaller } from '../../core/api/inventory/findPipelines';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
+import { findLauncherDenial } from '../../core/domain/pipeline/connected/launchers';
+import { hasAllWords, toSearchWords } from '../../core/domain/searchWords';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { listConnectedTemplates } from '../../core/kube/templates';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 
 /** A pattern can connect more namespaces than fit into a model's context. */
 export const MAX_PATTERN_NAMESPACES = 50;

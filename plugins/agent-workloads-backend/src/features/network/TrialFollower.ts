@@ -1,4 +1,6 @@
-import { getErrorMessage, repeat, type CoreServices } from '../../core';
+import { getErrorMessage } from '../../core/domain/text';
+import { repeat } from '../../core/runtime/repeat';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { TRIAL_TIMEOUT_SECONDS } from './assessTrial';
 import { refreshTrial, type TrialTarget } from './refreshTrial';
 

@@ -4,7 +4,7 @@ import {
   type EgressRule,
   type NetworkPolicy,
   type PodLabels,
-} from '../../core';
+} from '../../core/domain/pipeline/network/networkPolicies';
 
 const getFamily = (address: string) => (isIPv6(address) ? 'ipv6' : 'ipv4');
 

@@ -2,15 +2,15 @@ import type {
   BlockedStep,
   SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { findPendingCause } from '../../core/domain/argo/pods/findPendingCause';
 import {
-  findPendingCause,
   findPodStartProblem,
   formatBlockedStep,
-  truncate,
-  type KubeEvent,
-  type Workflow,
-  type WorkflowPod,
-} from '../../core';
+} from '../../core/domain/argo/pods/findPodStartProblem';
+import type { KubeEvent } from '../../core/domain/argo/pods/KubeEvent';
+import type { Workflow } from '../../core/domain/argo/types';
+import { truncate } from '../../core/domain/text';
+import type { WorkflowPod } from '../../core/kube/KubeNetworkReader';
 
 /** Argo gives a Workflow its phase within seconds. */
 const PICKUP_TIMEOUT_MS = 45_000;

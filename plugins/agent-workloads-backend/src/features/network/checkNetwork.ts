@@ -6,7 +6,7 @@ import {
   findIsolationProblem,
   listInternetGaps,
   type IsolationProof,
-} from '../../core';
+} from '../../core/domain/pipeline/network/isolation';
 import { skippedCheck } from '../provisioning';
 import { allowsAddress } from './allowsAddress';
 import type { EnvironmentNetwork } from './readEnvironmentNetwork';

@@ -2,13 +2,11 @@ import {
   listValueProblems,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  findEnvironment,
-  getErrorMessage,
-  type ClusterStore,
-  type CoreServices,
-  getSharedValues,
-} from '../../core';
+import { getSharedValues } from '../../core/config/provisioningConfig';
+import { getErrorMessage } from '../../core/domain/text';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { findEnvironment } from '../../core/kube/templates';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { skippedCheck } from '../provisioning';
 import { checkNetwork, warning } from './checkNetwork';
 import { readEnvironmentNetwork } from './readEnvironmentNetwork';

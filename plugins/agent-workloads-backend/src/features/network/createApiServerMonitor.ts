@@ -4,13 +4,11 @@ import {
   shortDigest,
   type ObjectMeta,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  getErrorMessage,
-  repeat,
-  type ClusterStore,
-  type CoreServices,
-  type Service,
-} from '../../core';
+import { getErrorMessage } from '../../core/domain/text';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { repeat } from '../../core/runtime/repeat';
+import type { Service } from '../../core/runtime/Service';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { buildNotificationScope } from '../notifications';
 import { findBlockedApiServer } from './checkNetwork';
 import { readEnvironmentNetwork, tryRead } from './readEnvironmentNetwork';

@@ -1,4 +1,5 @@
-import { getErrorMessage, type CoreServices } from '../../core';
+import { getErrorMessage } from '../../core/domain/text';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import type { EnvironmentNetwork } from './readEnvironmentNetwork';
 
 /** A failure must not hide the trial's result. The Workflow's deadline and TTL remove it later. */

@@ -1,5 +1,7 @@
 import type { Request } from 'express';
-import type { CoreServices, ExtensionRegistry, NamespaceRef } from '../../core';
+import type { NamespaceRef } from '../../core/api/permissions/namespaceResource';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { checkSharedValues } from './checkNetworkSetup';
 import { createApiServerMonitor } from './createApiServerMonitor';
 import { previewNetwork } from './previewNetwork';

@@ -5,15 +5,13 @@ import {
   listNetworkWarnings,
   type NetworkPreview,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  assertNotConnected,
-  type CallContext,
-  findStoreWarning,
-  getClusterOrThrow,
-  type NamespaceRef,
-  readNetworkSettings,
-  getSharedValues,
-} from '../../core';
+import { assertNotConnected } from '../../core/api/inventory/assertNotConnected';
+import type { NamespaceRef } from '../../core/api/permissions/namespaceResource';
+import { getSharedValues } from '../../core/config/provisioningConfig';
+import { readNetworkSettings } from '../../core/domain/pipeline/network/isolation';
+import { getClusterOrThrow } from '../../core/kube/Clusters';
+import { findStoreWarning } from '../../core/storage/artifacts/selectStore';
+import type { CallContext } from '../../core/wiring/createCoreServices';
 import { tryRead } from './readEnvironmentNetwork';
 
 type Values = Readonly<Record<string, unknown>>;

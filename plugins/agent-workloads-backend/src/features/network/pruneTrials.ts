@@ -1,4 +1,4 @@
-import type { CoreServices } from '../../core';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { tryRead } from './readEnvironmentNetwork';
 
 /** Deletes the trials of namespaces that are gone. Age doesn't count, because a trial is an environment's proof of isolation. */

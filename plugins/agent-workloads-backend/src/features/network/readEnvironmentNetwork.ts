@@ -1,12 +1,12 @@
 import { NotFoundError } from '@backstage/errors';
 import {
-  getErrorMessage,
   readNetworkSettings,
-  type ApiServerEndpoints,
-  type ClusterStore,
-  type NetworkPolicy,
   type NetworkSettings,
-} from '../../core';
+} from '../../core/domain/pipeline/network/isolation';
+import type { NetworkPolicy } from '../../core/domain/pipeline/network/networkPolicies';
+import { getErrorMessage } from '../../core/domain/text';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { ApiServerEndpoints } from '../../core/kube/KubeNetworkReader';
 
 /** What was read, or why it couldn't be. */
 export type Reading<T> = { value: T } | { problem: string };

@@ -1,13 +1,11 @@
 import { text } from 'node:stream/consumers';
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  findEnvironment,
-  getErrorMessage,
-  type CoreServices,
-  type IsolationProof,
-  type TrialRecord,
-  type Workflow,
-} from '../../core';
+import type { Workflow } from '../../core/domain/argo/types';
+import type { IsolationProof } from '../../core/domain/pipeline/network/isolation';
+import { getErrorMessage } from '../../core/domain/text';
+import { findEnvironment } from '../../core/kube/templates';
+import type { TrialRecord } from '../../core/storage/TrialStore';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { TRIAL_TEMPLATE } from '../provisioning';
 import {
   assessTrial,

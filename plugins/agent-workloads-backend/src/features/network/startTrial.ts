@@ -4,15 +4,13 @@ import {
   ARGO_API_VERSION,
   LABELS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  assertAdmitted,
-  computeRulesDigest,
-  getErrorMessage,
-  INSTANCE_ID_LABEL,
-  type CoreServices,
-  type TrialRecord,
-  type WorkflowTemplate,
-} from '../../core';
+import { assertAdmitted } from '../../core/admission/admission';
+import type { WorkflowTemplate } from '../../core/domain/argo/types';
+import { computeRulesDigest } from '../../core/domain/pipeline/network/isolation';
+import { getErrorMessage } from '../../core/domain/text';
+import { INSTANCE_ID_LABEL } from '../../core/domain/workload/launch/buildWorkflow';
+import type { TrialRecord } from '../../core/storage/TrialStore';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { TRIAL_TEMPLATE } from '../provisioning';
 import { failedCheck, STARTS, TRIAL_TIMEOUT_SECONDS } from './assessTrial';
 import { deleteTrialWorkflow } from './deleteTrialWorkflow';

@@ -4,17 +4,15 @@ import {
   type EnvironmentTrial,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { NotFoundError } from '@backstage/errors';
-import {
-  assertNamespacesAllowed,
-  assertNotConnected,
-  type CallContext,
-  findEnvironment,
-  findStoreWarning,
-  getClusterOrThrow,
-  type NamespaceRef,
-  type TrialRecord,
-  getSharedValues,
-} from '../../core';
+import { assertNotConnected } from '../../core/api/inventory/assertNotConnected';
+import { assertNamespacesAllowed } from '../../core/api/permissions/NamespacePermissions';
+import type { NamespaceRef } from '../../core/api/permissions/namespaceResource';
+import { getSharedValues } from '../../core/config/provisioningConfig';
+import { getClusterOrThrow } from '../../core/kube/Clusters';
+import { findEnvironment } from '../../core/kube/templates';
+import { findStoreWarning } from '../../core/storage/artifacts/selectStore';
+import type { TrialRecord } from '../../core/storage/TrialStore';
+import type { CallContext } from '../../core/wiring/createCoreServices';
 import {
   checkNetwork,
   describeUntestedIsolation,

@@ -1,9 +1,7 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  type GroupMembership,
-  getCurrentDeadline,
-  type Clock,
-} from '../../core';
+import type { GroupMembership } from '../../core/api/gates/GroupMembership';
+import { getCurrentDeadline } from '../../core/domain/gate/deadlines';
+import type { Clock } from '../../core/runtime/Clock';
 import type { BatchReader, BatchRecord, TargetStatus } from '../batches';
 import {
   BATCH_NAME_PREFIX,

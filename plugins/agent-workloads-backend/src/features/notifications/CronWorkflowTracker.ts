@@ -1,12 +1,12 @@
 import {
-  findCronProblem,
-  getNamespaceState,
   isCronEnabled,
-  isShownCronWorkflow,
-  toKubeTimestamp,
-  type ClusterStore,
   type CronWorkflow,
-} from '../../core';
+} from '../../core/domain/argo/cronWorkflow';
+import { toKubeTimestamp } from '../../core/domain/time';
+import { isShownCronWorkflow } from '../../core/domain/workload/externalRun';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { findCronProblem } from '../../core/kube/findCronProblem';
+import { getNamespaceState } from '../../core/kube/getNamespaceState';
 import type { NotifierContext } from './NotifierContext';
 import { getCronSeriesKey } from './seriesKeys';
 

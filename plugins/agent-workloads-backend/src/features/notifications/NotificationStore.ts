@@ -1,6 +1,8 @@
 import DataLoader from 'dataloader';
 import type { Knex } from 'knex';
-import { toStorableRow, type AttemptKey, type ObjectRef } from '../../core';
+import type { ObjectRef } from '../../core/kube/storedObjects';
+import type { AttemptKey } from '../../core/storage/history/records';
+import { toStorableRow } from '../../core/storage/history/storable';
 
 /** The last notification with one scope. */
 export interface SentNotification {

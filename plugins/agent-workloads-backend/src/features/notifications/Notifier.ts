@@ -4,16 +4,13 @@ import {
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ServiceUnavailableError, stringifyError } from '@backstage/errors';
-import {
-  computeDigest,
-  Controller,
-  parseQueueKey,
-  raceWithSignal,
-  toQueueKey,
-  type ClusterStore,
-  type ObjectRef,
-  isOnlyWatched,
-} from '../../core';
+import { computeDigest } from '../../core/domain/digest';
+import { isOnlyWatched } from '../../core/domain/workload/externalRun';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { ObjectRef } from '../../core/kube/storedObjects';
+import { parseQueueKey, toQueueKey } from '../../core/reconciler/queueKeys';
+import { Controller } from '../../core/runtime/Controller';
+import { raceWithSignal } from '../../core/runtime/raceWithSignal';
 import { BATCH_NAME_PREFIX } from './batchNotifications';
 import { BatchNotifier } from './BatchNotifier';
 import { CronWorkflowTracker } from './CronWorkflowTracker';

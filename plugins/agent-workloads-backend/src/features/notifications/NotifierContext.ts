@@ -1,14 +1,12 @@
 import type { LoggerService } from '@backstage/backend-plugin-api';
 import type { NotificationService } from '@backstage/plugin-notifications-node';
-import type {
-  ArtifactStores,
-  Clock,
-  ClusterStore,
-  ExecutionServices,
-  GroupMembership,
-  History,
-  Sealer,
-} from '../../core';
+import type { GroupMembership } from '../../core/api/gates/GroupMembership';
+import type { Sealer } from '../../core/domain/workload/seals/Sealer';
+import type { ExecutionServices } from '../../core/execution/ExecutionServices';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { Clock } from '../../core/runtime/Clock';
+import type { ArtifactStores } from '../../core/storage/artifacts/ArtifactStores';
+import type { History } from '../../core/storage/history/History';
 import type { BatchReader } from '../batches';
 import type { NotificationStore } from './NotificationStore';
 import { type RunSeriesStore } from './RunSeriesStore';

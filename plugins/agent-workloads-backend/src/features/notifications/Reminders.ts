@@ -1,14 +1,14 @@
 import { ConflictError, NotAllowedError } from '@backstage/errors';
 import type { RequestResult } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { GateRef } from '../../core/api/gates/decideGate';
 import {
   assertPerson,
   type CallOptions,
-  type CoreServices,
-  describeGateStep,
-  type GateRef,
-  getCurrentApprovers,
   VIEW_PERMISSIONS,
-} from '../../core';
+} from '../../core/api/workloads/CallerResolver';
+import { describeGateStep } from '../../core/api/workloads/describeGateStep';
+import { getCurrentApprovers } from '../../core/domain/gate/deadlines';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import type { BatchReader } from '../batches';
 import {
   BATCH_NAME_PREFIX,

@@ -1,5 +1,6 @@
 import type { Knex } from 'knex';
-import { toStorableRow, type AttemptKey } from '../../core';
+import type { AttemptKey } from '../../core/storage/history/records';
+import { toStorableRow } from '../../core/storage/history/storable';
 
 /** The runs of one template, CronWorkflow or schedule, by the last thing that happened to them. */
 export interface RunSeries {

@@ -1,4 +1,4 @@
-import { computeDigest } from '../../core';
+import { computeDigest } from '../../core/domain/digest';
 import {
   isUnfinished,
   type BatchRecord,

@@ -1,10 +1,10 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  computeDigest,
   findCurrentAction,
   type ActionRecord,
-  type AttemptRecord,
-} from '../../core';
+} from '../../core/domain/actions/actionRecords';
+import { computeDigest } from '../../core/domain/digest';
+import type { AttemptRecord } from '../../core/storage/history/records';
 import {
   buildGateLink,
   buildNotificationScope,

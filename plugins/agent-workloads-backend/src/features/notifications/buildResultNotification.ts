@@ -5,20 +5,20 @@ import {
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  computeDigest,
-  computeStanding,
   describeEarlyActions,
-  EMERGENCY_STOP_PREFIX,
-  getEffectiveVotes,
-  getOriginalAttempt,
-  getProposalError,
-  isStartGate,
   POLICY_ACTOR,
-  readSelection,
-  type AttemptRecord,
   type GateActions,
-  getArchivedKind,
-} from '../../core';
+} from '../../core/domain/actions/actionRecords';
+import { computeDigest } from '../../core/domain/digest';
+import { getEffectiveVotes } from '../../core/domain/gate/evaluateGate';
+import { readSelection } from '../../core/domain/gate/selection';
+import { getOriginalAttempt } from '../../core/domain/run/attempts';
+import { getArchivedKind } from '../../core/domain/run/runKind';
+import { isStartGate } from '../../core/domain/run/start/startGateId';
+import { getProposalError } from '../../core/domain/workload/gates/invalidProposal';
+import { computeStanding } from '../../core/domain/workload/standing';
+import { EMERGENCY_STOP_PREFIX } from '../../core/domain/workload/storedStops';
+import type { AttemptRecord } from '../../core/storage/history/records';
 import {
   buildGateLink,
   buildNotificationScope,

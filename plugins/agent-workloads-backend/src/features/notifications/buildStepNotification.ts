@@ -1,13 +1,12 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  type AttemptRecord,
-  findReachable,
-  hasRole,
   RESULT_ARTIFACT,
-  type RunArtifact,
   type StepReport,
-  truncate,
-} from '../../core';
+} from '../../core/domain/contract/result';
+import { findReachable } from '../../core/domain/findReachable';
+import { hasRole, type RunArtifact } from '../../core/domain/run/RunArtifact';
+import { truncate } from '../../core/domain/text';
+import type { AttemptRecord } from '../../core/storage/history/records';
 import {
   buildWorkloadLink,
   buildNotificationScope,

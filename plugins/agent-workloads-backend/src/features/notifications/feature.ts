@@ -4,7 +4,8 @@ import { Notifier } from './Notifier';
 import { remindBatchApprovers } from './remindBatchApprovers';
 import { Reminders } from './Reminders';
 import { addReminderRoutes } from './router';
-import type { CoreServices, ExtensionRegistry } from '../../core';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { RunSeriesStore } from './RunSeriesStore';
 
 /** Notifies approvers about gates, and requesters about results. */

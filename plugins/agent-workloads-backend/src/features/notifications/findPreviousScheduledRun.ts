@@ -1,8 +1,6 @@
-import {
-  isScheduledRunName,
-  type AttemptRecord,
-  type History,
-} from '../../core';
+import { isScheduledRunName } from '../../core/domain/workload/launch/scheduledNames';
+import type { History } from '../../core/storage/history/History';
+import type { AttemptRecord } from '../../core/storage/history/records';
 import type { ScheduleHistory } from './buildResultNotification';
 
 /** Undefined unless a schedule launched the run. Later attempts are started by a person, who waits for the result. */

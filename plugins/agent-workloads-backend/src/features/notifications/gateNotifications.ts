@@ -6,21 +6,18 @@ import {
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { NotificationSendOptions } from '@backstage/plugin-notifications-node';
-import {
-  type AttemptRecord,
-  computeDigest,
-  type Dossier,
-  findActiveClaim,
-  formatNodeTitle,
-  getArchivedRequestKey,
-  getCurrentDeadline,
-  getEffectiveVotes,
-  isSuperseded,
-  listActionsToRun,
-  listOutdatedApprovals,
-  listStartedEarlyActions,
-  truncate,
-} from '../../core';
+import { listStartedEarlyActions } from '../../core/domain/actions/actionRecords';
+import { formatNodeTitle } from '../../core/domain/argo/nodes/formatNodeTitle';
+import { computeDigest } from '../../core/domain/digest';
+import { findActiveClaim } from '../../core/domain/gate/claim';
+import { getCurrentDeadline } from '../../core/domain/gate/deadlines';
+import { type Dossier, listActionsToRun } from '../../core/domain/gate/dossier';
+import { getEffectiveVotes } from '../../core/domain/gate/evaluateGate';
+import { isSuperseded } from '../../core/domain/gate/revision';
+import { listOutdatedApprovals } from '../../core/domain/gate/seenVerdicts';
+import { getArchivedRequestKey } from '../../core/domain/run/requestKey';
+import { truncate } from '../../core/domain/text';
+import type { AttemptRecord } from '../../core/storage/history/records';
 import { describePreviousAttempt } from './describePreviousAttempt';
 
 export type Payload = NotificationSendOptions['payload'];

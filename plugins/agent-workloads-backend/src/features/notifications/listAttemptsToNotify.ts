@@ -2,9 +2,9 @@ import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-work
 import {
   findBlockerOtherThanLock,
   findLastingBlocker,
-  isExternalRun,
-  type AttemptKey,
-} from '../../core';
+} from '../../core/domain/workload/blockedStep';
+import { isExternalRun } from '../../core/domain/workload/externalRun';
+import type { AttemptKey } from '../../core/storage/history/records';
 import type { SentNotification } from './NotificationStore';
 import { MAX_EVENT_AGE_MS, subtractMs } from './timing';
 

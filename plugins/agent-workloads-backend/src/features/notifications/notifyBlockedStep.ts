@@ -1,8 +1,6 @@
-import {
-  findLastingBlocker,
-  isExternalRun,
-  type AttemptRecord,
-} from '../../core';
+import { findLastingBlocker } from '../../core/domain/workload/blockedStep';
+import { isExternalRun } from '../../core/domain/workload/externalRun';
+import type { AttemptRecord } from '../../core/storage/history/records';
 import type { BatchRecord } from '../batches';
 import {
   buildNotificationScope,

@@ -1,9 +1,7 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  getEffectiveVotes,
-  type AttemptRecord,
-  isBypassOfAttempt,
-} from '../../core';
+import { getEffectiveVotes } from '../../core/domain/gate/evaluateGate';
+import { isBypassOfAttempt } from '../../core/domain/gate/isBypassOfAttempt';
+import type { AttemptRecord } from '../../core/storage/history/records';
 import {
   buildGateLink,
   buildNotificationScope,

@@ -1,11 +1,9 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  type AttemptRecord,
-  formatStepNames,
-  listFailuresAfterDecision,
-  POLICY_ACTOR,
-  getArchivedKind,
-} from '../../core';
+import { POLICY_ACTOR } from '../../core/domain/actions/actionRecords';
+import { formatStepNames } from '../../core/domain/formatStepNames';
+import { listFailuresAfterDecision } from '../../core/domain/run/listFailuresAfterDecision';
+import { getArchivedKind } from '../../core/domain/run/runKind';
+import type { AttemptRecord } from '../../core/storage/history/records';
 import {
   buildNotificationScope,
   buildWorkloadLink,

@@ -1,13 +1,10 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  buildDossier,
-  isOverdue,
-  toArchivedRun,
-  type AttemptRecord,
-  type Dossier,
-  type GateActions,
-  listAttemptAuthors,
-} from '../../core';
+import type { GateActions } from '../../core/domain/actions/actionRecords';
+import { listAttemptAuthors } from '../../core/domain/gate/authors';
+import { isOverdue } from '../../core/domain/gate/deadlines';
+import { buildDossier, type Dossier } from '../../core/domain/gate/dossier';
+import type { AttemptRecord } from '../../core/storage/history/records';
+import { toArchivedRun } from '../../core/storage/runFiles/storedRun';
 import { buildContinueNotification } from './buildContinueNotification';
 import type { BatchRecord } from '../batches';
 import {

@@ -2,13 +2,11 @@ import {
   LABELS,
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  getNamespaceState,
-  getProposalError,
-  type AttemptRecord,
-  type ObjectRef,
-  isImportedRun,
-} from '../../core';
+import { isImportedRun } from '../../core/domain/workload/externalRun';
+import { getProposalError } from '../../core/domain/workload/gates/invalidProposal';
+import { getNamespaceState } from '../../core/kube/getNamespaceState';
+import type { ObjectRef } from '../../core/kube/storedObjects';
+import type { AttemptRecord } from '../../core/storage/history/records';
 import type { BatchRecord } from '../batches';
 import type { SentNotification } from './NotificationStore';
 import { getGateNotificationScope } from './gateNotifications';

@@ -1,4 +1,5 @@
-import type { AttemptRecord, ClusterStore } from '../../core';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { AttemptRecord } from '../../core/storage/history/records';
 import {
   buildNotificationScope,
   buildWorkloadLink,

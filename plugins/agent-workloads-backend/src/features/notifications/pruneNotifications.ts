@@ -1,5 +1,6 @@
 import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { findLastingBlocker, type ClusterStore } from '../../core';
+import { findLastingBlocker } from '../../core/domain/workload/blockedStep';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { isLongFinished } from './listAttemptsToNotify';
 import type { NotifierOptions } from './NotifierContext';
 import { BLOCKED_CONTENT } from './notifyBlockedStep';

@@ -1,11 +1,8 @@
 import type { PreviousAttempt } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  createWorkloadSeals,
-  RunFiles,
-  summarizePreviousAttempts,
-  type AttemptRecord,
-  type StoredRun,
-} from '../../core';
+import { summarizePreviousAttempts } from '../../core/domain/workload/previousAttempts';
+import { createWorkloadSeals } from '../../core/domain/workload/seals/WorkloadSeals';
+import type { AttemptRecord } from '../../core/storage/history/records';
+import { RunFiles, type StoredRun } from '../../core/storage/runFiles/RunFiles';
 import type { NotifierContext } from './NotifierContext';
 
 export function getVerifiedGates(context: NotifierContext, run: AttemptRecord) {

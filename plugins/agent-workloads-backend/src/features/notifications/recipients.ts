@@ -1,15 +1,13 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  type AttemptRecord,
-  type ClusterStore,
-  type GroupMembership,
-  type TemplateName,
-  createTemplateLookup,
-  findPipelineOwner,
-  getViewerPermissions,
-  getCurrentApprovers,
-  listPendingApprovers,
-} from '../../core';
+import type { GroupMembership } from '../../core/api/gates/GroupMembership';
+import { getViewerPermissions } from '../../core/api/gates/viewer';
+import { findPipelineOwner } from '../../core/api/inventory/findPipelineOwner';
+import { getCurrentApprovers } from '../../core/domain/gate/deadlines';
+import { listPendingApprovers } from '../../core/domain/gate/evaluateGate';
+import type { TemplateName } from '../../core/domain/pipeline/connected/listedTemplates';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { createTemplateLookup } from '../../core/kube/templates';
+import type { AttemptRecord } from '../../core/storage/history/records';
 
 /** Backstage's notification service accepts no more recipients per call. */
 export const MAX_NOTIFICATION_RECIPIENTS = 1_000;

@@ -1,11 +1,11 @@
 import { NotAllowedError } from '@backstage/errors';
 import type { RequestResult } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { assertPerson } from '../../core/api/workloads/CallerResolver';
 import {
-  assertPerson,
   getCurrentApprovers,
   getCurrentDeadline,
-  type CallContext,
-} from '../../core';
+} from '../../core/domain/gate/deadlines';
+import type { CallContext } from '../../core/wiring/createCoreServices';
 import { readVisibleBatch, type BatchReader } from '../batches';
 import {
   BATCH_NAME_PREFIX,

@@ -1,5 +1,6 @@
 import type { Router } from 'express';
-import { type RouteHelpers, parseWorkloadParams } from '../../core';
+import type { RouteHelpers } from '../../core/api/rest/handlers';
+import { parseWorkloadParams } from '../../core/api/rest/requestParams';
 import type { Reminders } from './Reminders';
 
 export function addReminderRoutes(

@@ -1,4 +1,6 @@
-import { truncate, raceWithSignal, type AttemptRecord } from '../../core';
+import { truncate } from '../../core/domain/text';
+import { raceWithSignal } from '../../core/runtime/raceWithSignal';
+import type { AttemptRecord } from '../../core/storage/history/records';
 import type { SentNotification } from './NotificationStore';
 import {
   listMentionedUsers,

@@ -1,6 +1,8 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
-import { toArchivedRun, type AttemptRecord, type StepReport } from '../../core';
+import type { StepReport } from '../../core/domain/contract/result';
+import type { AttemptRecord } from '../../core/storage/history/records';
+import { toArchivedRun } from '../../core/storage/runFiles/storedRun';
 import type { SentNotification } from './NotificationStore';
 import { buildNotificationScope } from './gateNotifications';
 import {

@@ -1,9 +1,7 @@
-import {
-  computeDigest,
-  isExternalRun,
-  type AttemptRecord,
-  type Connection,
-} from '../../core';
+import { computeDigest } from '../../core/domain/digest';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
+import { isExternalRun } from '../../core/domain/workload/externalRun';
+import type { AttemptRecord } from '../../core/storage/history/records';
 
 const DIGEST_LENGTH = 12;
 

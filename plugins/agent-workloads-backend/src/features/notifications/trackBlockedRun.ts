@@ -1,9 +1,7 @@
-import {
-  findBlockerOtherThanLock,
-  isExternalRun,
-  toKubeTimestamp,
-  type AttemptRecord,
-} from '../../core';
+import { toKubeTimestamp } from '../../core/domain/time';
+import { findBlockerOtherThanLock } from '../../core/domain/workload/blockedStep';
+import { isExternalRun } from '../../core/domain/workload/externalRun';
+import type { AttemptRecord } from '../../core/storage/history/records';
 import { buildNotificationScope } from './gateNotifications';
 import type { SentNotification } from './NotificationStore';
 import type { NotifierContext } from './NotifierContext';

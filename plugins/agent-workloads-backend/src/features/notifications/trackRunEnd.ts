@@ -1,12 +1,10 @@
-import {
-  computeStanding,
-  findCronProblem,
-  getProposalError,
-  isExternalRun,
-  type AttemptRecord,
-  type ClusterStore,
-  type CronWorkflow,
-} from '../../core';
+import type { CronWorkflow } from '../../core/domain/argo/cronWorkflow';
+import { isExternalRun } from '../../core/domain/workload/externalRun';
+import { getProposalError } from '../../core/domain/workload/gates/invalidProposal';
+import { computeStanding } from '../../core/domain/workload/standing';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { findCronProblem } from '../../core/kube/findCronProblem';
+import type { AttemptRecord } from '../../core/storage/history/records';
 import type { NotifierContext } from './NotifierContext';
 import { getRunSeriesKey } from './seriesKeys';
 

@@ -4,17 +4,17 @@ import {
   agentWorkloadPipelineGovernPermission,
   type PolicyDraft,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { assertNotConnected } from '../../core/api/inventory/assertNotConnected';
+import type { AllowedNamespaces } from '../../core/api/permissions/NamespacePermissions';
+import type { CallOptions } from '../../core/api/workloads/CallerResolver';
+import { getClusterOrThrow } from '../../core/kube/Clusters';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
 import {
-  type AllowedNamespaces,
-  assertNotConnected,
-  type CallOptions,
-  type ClusterStore,
-  type CoreServices,
-  getClusterOrThrow,
   getPolicyFileNames,
   type PipelineKey,
-  type RegoEngine,
-} from '../../core';
+} from '../../core/policy/findPolicy';
+import type { RegoEngine } from '../../core/policy/RegoEngine';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 
 export interface PipelineRef {
   cluster: string;

@@ -1,4 +1,5 @@
-import type { ClusterStore, PipelineKey } from '../../core';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { PipelineKey } from '../../core/policy/findPolicy';
 
 export function buildPolicyPageLink(
   store: ClusterStore,

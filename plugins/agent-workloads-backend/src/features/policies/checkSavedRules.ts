@@ -1,9 +1,7 @@
-import {
-  getErrorMessage,
-  getPolicyFileNames,
-  type PipelineId,
-  type RuleOrigins,
-} from '../../core';
+import type { PipelineId } from '../../core/domain/rules/autoApprovalUsage';
+import type { RuleOrigins } from '../../core/domain/rules/origins';
+import { getErrorMessage } from '../../core/domain/text';
+import { getPolicyFileNames } from '../../core/policy/findPolicy';
 import { approvesRejectedCommand } from './domain/approvesRejectedCommand';
 import { loadDecisions, MAX_GATES } from './ruleHistory';
 import type { PolicyServices } from './authorizePipelineRead';

@@ -1,15 +1,15 @@
 import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
+import { computeDigest } from '../../core/domain/digest';
 import {
-  computeDigest,
-  createControllerService,
   getErrorPlace,
-  getPolicyFileNames,
   IGNORED_ERROR_CODE,
-  type ClusterStore,
-  type CoreServices,
-  type Service,
-} from '../../core';
+} from '../../core/domain/rules/policyErrors';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { getPolicyFileNames } from '../../core/policy/findPolicy';
+import { createControllerService } from '../../core/runtime/createControllerService';
+import type { Service } from '../../core/runtime/Service';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { buildPolicyPageLink } from './buildPolicyPageLink';
 import { STRICT_ADVICE } from './domain/describeTrialErrors';
 import {

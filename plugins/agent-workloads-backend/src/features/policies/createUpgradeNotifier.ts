@@ -1,14 +1,16 @@
 import { stringifyError } from '@backstage/errors';
 import {
-  createControllerService,
-  getPolicyFileNames,
   summarizeFindings,
-  type ClusterStore,
-  type CoreServices,
-  type PipelineKey,
-  type Service,
   type UpgradeFinding,
-} from '../../core';
+} from '../../core/domain/gate/unconfirmedPolicy';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import {
+  getPolicyFileNames,
+  type PipelineKey,
+} from '../../core/policy/findPolicy';
+import { createControllerService } from '../../core/runtime/createControllerService';
+import type { Service } from '../../core/runtime/Service';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { buildPolicyPageLink } from './buildPolicyPageLink';
 import { notifyPolicyOwners } from './notifyPolicyOwners';
 

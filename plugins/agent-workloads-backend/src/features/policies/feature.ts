@@ -1,7 +1,8 @@
 import { createErrorNotifier } from './createErrorNotifier';
 import { createUpgradeNotifier } from './createUpgradeNotifier';
 import { addPolicyRoutes } from './router';
-import type { CoreServices, ExtensionRegistry } from '../../core';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { registerAddRule } from './ruleRequests';
 import { sendRuleDigests } from './sendRuleDigests';
 

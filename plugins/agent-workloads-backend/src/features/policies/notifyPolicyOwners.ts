@@ -1,11 +1,9 @@
-import {
-  computeDigest,
-  findPipelineOwner,
-  truncate,
-  type ClusterStore,
-  type CoreServices,
-  type PipelineKey,
-} from '../../core';
+import { findPipelineOwner } from '../../core/api/inventory/findPipelineOwner';
+import { computeDigest } from '../../core/domain/digest';
+import { truncate } from '../../core/domain/text';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { PipelineKey } from '../../core/policy/findPolicy';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import {
   buildNotificationScope,
   neutralizeMarkup,

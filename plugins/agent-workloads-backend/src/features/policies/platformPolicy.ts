@@ -3,7 +3,8 @@ import type {
   PolicyInput,
   TeamFrame,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { toLocalTime, type RegoRule } from '../../core';
+import type { RegoRule } from '../../core/domain/rules/parseRegoRules';
+import { toLocalTime } from '../../core/domain/workload/gates/buildPolicyInput';
 import { splitRulesByUsage } from './domain/ruleUsage';
 import type { PipelineRef } from './authorizePipelineRead';
 

@@ -4,23 +4,22 @@ import {
   type PipelinePolicy,
   type PolicyDraft,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { assertNamespacesAllowed } from '../../core/api/permissions/NamespacePermissions';
+import { assertInteractive } from '../../core/api/workloads/CallerResolver';
+import { computeDigest } from '../../core/domain/digest';
+import { hideGates } from '../../core/domain/gate/unconfirmedPolicy';
 import {
-  assertInteractive,
-  assertNamespacesAllowed,
-  assertValidLimits,
-  computeDigest,
-  getPolicyFileNames,
-  hideGates,
-  listMissingPipelines,
-  listRegoWarnings,
-  readPolicy,
-  retryOnConflict,
   updateRuleOrigins,
-  type ClusterStore,
   type PolicyEdit,
-  type PolicyText,
-  type TeamRule,
-} from '../../core';
+} from '../../core/domain/rules/origins';
+import type { TeamRule } from '../../core/domain/rules/teamRule';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { getPolicyFileNames, readPolicy } from '../../core/policy/findPolicy';
+import type { PolicyText } from '../../core/policy/formatRegoErrors';
+import { listRegoWarnings } from '../../core/policy/listRegoWarnings';
+import { listMissingPipelines } from '../../core/policy/OrphanedPolicies';
+import { assertValidLimits } from '../../core/policy/parsePolicyDecision';
+import { retryOnConflict } from '../../core/runtime/retryOnConflict';
 import { listPolicyWarnings } from './domain/listPolicyWarnings';
 import { runTests } from './runTests';
 import {

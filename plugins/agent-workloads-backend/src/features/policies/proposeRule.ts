@@ -3,7 +3,9 @@ import {
   type RuleChoices,
   type RuleOffer,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { computeDigest, toLimitsView, addDays } from '../../core';
+import { computeDigest } from '../../core/domain/digest';
+import { toLimitsView } from '../../core/domain/rules/dailyLimits';
+import { addDays } from '../../core/domain/rules/days';
 import type { NewRule } from './addRule';
 import { describeCombination } from './domain/combinations';
 import { getCommand } from './domain/commands';

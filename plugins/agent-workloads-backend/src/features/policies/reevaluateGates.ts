@@ -3,21 +3,22 @@ import type {
   TeamFrame,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import {
+  computeFinalVerdict,
+  type FinalVerdict,
+} from '../../core/domain/gate/computeFinalVerdict';
+import {
   addAutoApprovals,
   ALL_AUTO_APPROVALS,
-  computeFinalVerdict,
-  listAutoApprovalLimits,
-  toLocalDay,
-  type AutoApproval,
   type DailyUsage,
-  type FinalVerdict,
-  type GateEvaluation,
-  type PipelineVerdict,
-  type PolicyText,
-  type RegoEngine,
-  type RuleOrigins,
-  type TeamRule,
-} from '../../core';
+} from '../../core/domain/rules/dailyLimits';
+import { toLocalDay } from '../../core/domain/rules/days';
+import { listAutoApprovalLimits } from '../../core/domain/rules/limitAutoApprovals';
+import type { RuleOrigins } from '../../core/domain/rules/origins';
+import type { PipelineVerdict } from '../../core/domain/rules/overruleWithTeamRules';
+import type { AutoApproval, TeamRule } from '../../core/domain/rules/teamRule';
+import type { PolicyText } from '../../core/policy/formatRegoErrors';
+import type { GateEvaluation } from '../../core/policy/GateEvaluationStore';
+import type { RegoEngine } from '../../core/policy/RegoEngine';
 
 /** What team rules need besides their text. */
 export interface TeamRuleContext {

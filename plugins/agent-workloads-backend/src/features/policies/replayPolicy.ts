@@ -3,17 +3,17 @@ import type {
   PolicyReason,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { listVerdictReasons } from '../../core/domain/rules/actionVerdicts';
+import type { DailyUsage } from '../../core/domain/rules/dailyLimits';
+import type { RegoRule } from '../../core/domain/rules/parseRegoRules';
+import { IGNORED_ERROR_CODE } from '../../core/domain/rules/policyErrors';
+import { RULE_REASON_PREFIX } from '../../core/domain/rules/teamRule';
+import type { PolicyText } from '../../core/policy/formatRegoErrors';
 import {
-  IGNORED_ERROR_CODE,
-  listVerdictReasons,
-  RULE_REASON_PREFIX,
   toGateLink,
-  type DailyUsage,
   type GateEvaluation,
-  type PolicyText,
-  type RegoEngine,
-  type RegoRule,
-} from '../../core';
+} from '../../core/policy/GateEvaluationStore';
+import type { RegoEngine } from '../../core/policy/RegoEngine';
 import { splitRulesByUsage } from './domain/ruleUsage';
 import {
   reevaluateGates,

@@ -1,13 +1,13 @@
+import { parseRegoRules } from '../../core/domain/rules/parseRegoRules';
+import { TEAM_RULES_ENTRYPOINT } from '../../core/domain/rules/teamRule';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
 import {
   getPolicyFileNames,
-  parseRegoRules,
   readPolicy,
-  retryOnConflict,
-  TEAM_RULES_ENTRYPOINT,
-  type ClusterStore,
-  type CoreServices,
   type PipelineKey,
-} from '../../core';
+} from '../../core/policy/findPolicy';
+import { retryOnConflict } from '../../core/runtime/retryOnConflict';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { getPolicyDraft } from './authorizePipelineRead';
 import { removeTeamRule } from './domain/editRules';
 import { deleteRuleRequests } from './ruleRequests';

@@ -1,9 +1,6 @@
 import type { Request, Router } from 'express';
-import {
-  type RouteHelpers,
-  parseObjectRefParams,
-  type HttpCaller,
-} from '../../core';
+import type { RouteHelpers, HttpCaller } from '../../core/api/rest/handlers';
+import { parseObjectRefParams } from '../../core/api/rest/requestParams';
 import type {
   PolicyServices,
   PolicyContext,

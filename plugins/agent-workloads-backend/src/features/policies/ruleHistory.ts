@@ -3,18 +3,19 @@ import {
   type PolicyDraft,
   type RuleOffer,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { daysBetween, toLocalDay } from '../../core/domain/rules/days';
+import { overruleWithTeamRules } from '../../core/domain/rules/overruleWithTeamRules';
+import { IGNORED_ERROR_CODE } from '../../core/domain/rules/policyErrors';
 import {
-  daysBetween,
-  IGNORED_ERROR_CODE,
   RULE_REASON_PREFIX,
-  overruleWithTeamRules,
-  toGateLink,
-  toLocalDay,
-  type GateEvaluation,
-  type PolicyText,
-  type RegoEngine,
   type TeamRule,
-} from '../../core';
+} from '../../core/domain/rules/teamRule';
+import type { PolicyText } from '../../core/policy/formatRegoErrors';
+import {
+  toGateLink,
+  type GateEvaluation,
+} from '../../core/policy/GateEvaluationStore';
+import type { RegoEngine } from '../../core/policy/RegoEngine';
 import { getActionKind, type ActionKind } from './domain/actionKind';
 import {
   listDecidedActions,

@@ -11,14 +11,11 @@ import {
   NotAllowedError,
   NotFoundError,
 } from '@backstage/errors';
-import {
-  addDays,
-  findRuleOrigin,
-  getPolicyFileNames,
-  toLocalDay,
-  type GateEvaluation,
-  type GateId,
-} from '../../core';
+import { addDays, toLocalDay } from '../../core/domain/rules/days';
+import { findRuleOrigin } from '../../core/domain/rules/origins';
+import { getPolicyFileNames } from '../../core/policy/findPolicy';
+import type { GateEvaluation } from '../../core/policy/GateEvaluationStore';
+import type { GateId } from '../../core/storage/ActionStore';
 import { addRule, type NewRule } from './addRule';
 import {
   toPipelineKey,

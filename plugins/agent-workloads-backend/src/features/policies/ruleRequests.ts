@@ -5,7 +5,9 @@ import {
   type RuleOffer,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError } from '@backstage/errors';
-import { assertInteractive, computeDigest, withAuditEvent } from '../../core';
+import { assertInteractive } from '../../core/api/workloads/CallerResolver';
+import { computeDigest } from '../../core/domain/digest';
+import { withAuditEvent } from '../../core/runtime/audited';
 import type {
   PipelineRef,
   PolicyContext,

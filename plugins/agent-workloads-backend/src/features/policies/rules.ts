@@ -8,28 +8,28 @@ import type {
   TeamFrame,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { ConflictError } from '@backstage/errors';
+import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
+import { listVerdictReasons } from '../../core/domain/rules/actionVerdicts';
 import {
-  addDays,
   TOTAL_KEYS,
   ALL_RULES,
   clampToPlatformLimits,
   EMPTY_TOTALS,
-  findRuleOrigin,
-  getClusterOrThrow,
-  getErrorMessage,
-  listVerdictReasons,
-  needsReview,
-  parseRegoRules,
-  readPolicy,
-  summarizeSpotChecks,
   toLimitsView,
-  toLocalDay,
-  type AllowedWorkloads,
-  type GateEvaluation,
-  type PolicyText,
+} from '../../core/domain/rules/dailyLimits';
+import { addDays, toLocalDay } from '../../core/domain/rules/days';
+import { findRuleOrigin, needsReview } from '../../core/domain/rules/origins';
+import { parseRegoRules } from '../../core/domain/rules/parseRegoRules';
+import {
+  summarizeSpotChecks,
   type SpotCheck,
-  type TeamRule,
-} from '../../core';
+} from '../../core/domain/rules/spotChecks';
+import type { TeamRule } from '../../core/domain/rules/teamRule';
+import { getErrorMessage } from '../../core/domain/text';
+import { getClusterOrThrow } from '../../core/kube/Clusters';
+import { readPolicy } from '../../core/policy/findPolicy';
+import type { PolicyText } from '../../core/policy/formatRegoErrors';
+import type { GateEvaluation } from '../../core/policy/GateEvaluationStore';
 import { setRuleExpiry, removeTeamRule } from './domain/editRules';
 import { describePolicyRules } from './domain/describePolicyRules';
 import { splitRulesByUsage } from './domain/ruleUsage';

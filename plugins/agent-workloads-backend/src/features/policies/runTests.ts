@@ -1,5 +1,6 @@
 import type { PolicyTrial } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { PolicyText, RegoEngine } from '../../core';
+import type { PolicyText } from '../../core/policy/formatRegoErrors';
+import type { RegoEngine } from '../../core/policy/RegoEngine';
 
 const RUNNER_PACKAGE = 'agent_workloads.tests_runner';
 

@@ -1,4 +1,4 @@
-import type { CoreServices } from '../../core';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 
 /** Sends unless this occasion is the last one that was sent under the key. */
 export async function sendOnce(

@@ -1,22 +1,28 @@
 import { formatMoney } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
+import { computeDigest } from '../../core/domain/digest';
+import type { PipelineId } from '../../core/domain/rules/autoApprovalUsage';
+import {
+  EMPTY_TOTALS,
+  type AutoApprovalTotals,
+} from '../../core/domain/rules/dailyLimits';
 import {
   addDays,
-  computeDigest,
-  EMPTY_TOTALS,
-  getPolicyFileNames,
   getWeekStart,
-  needsReview,
-  parseRegoRules,
   toLocalDay,
-  truncate,
-  type AutoApprovalTotals,
-  type ClusterStore,
+} from '../../core/domain/rules/days';
+import {
+  needsReview,
   type LastPolicyChange,
-  type PipelineId,
+} from '../../core/domain/rules/origins';
+import { parseRegoRules } from '../../core/domain/rules/parseRegoRules';
+import type { TeamRule } from '../../core/domain/rules/teamRule';
+import { truncate } from '../../core/domain/text';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import {
+  getPolicyFileNames,
   type PipelineKey,
-  type TeamRule,
-} from '../../core';
+} from '../../core/policy/findPolicy';
 import { buildPolicyPageLink } from './buildPolicyPageLink';
 import { checkSavedRules } from './checkSavedRules';
 import {

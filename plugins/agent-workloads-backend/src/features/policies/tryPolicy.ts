@@ -4,13 +4,13 @@ import {
   type PolicyTrial,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { PolicyReason } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { assertNamespacesAllowed } from '../../core/api/permissions/NamespacePermissions';
 import {
-  assertNamespacesAllowed,
-  getPolicyFileNames,
   updateRuleOrigins,
-  type ClusterStore,
   type RuleOrigins,
-} from '../../core';
+} from '../../core/domain/rules/origins';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { getPolicyFileNames } from '../../core/policy/findPolicy';
 import { describeTrialErrors } from './domain/describeTrialErrors';
 import { readTeamRuleLimits, listPlatformRules } from './platformPolicy';
 import type { TeamRuleContext } from './reevaluateGates';

@@ -8,23 +8,23 @@ import type {
   PolicyInput,
   PolicyReason,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { canRunWithoutPeople } from '../../core/domain/actions/actionRecords';
+import { parseProposal } from '../../core/domain/contract/proposal';
+import { computeFinalVerdict } from '../../core/domain/gate/computeFinalVerdict';
+import { listManualReviewReasons } from '../../core/domain/gate/listManualReviewReasons';
+import type { PipelineId } from '../../core/domain/rules/autoApprovalUsage';
+import { toLocalDay } from '../../core/domain/rules/days';
+import type { RuleOrigins } from '../../core/domain/rules/origins';
 import {
-  canRunWithoutPeople,
-  computeFinalVerdict,
-  findObjectedActions,
-  findPipelineTemplate,
-  getClusterOrThrow,
-  listManualReviewReasons,
-  parseProposal,
-  resolveActionDescriptors,
-  toLocalDay,
   toLocalTime,
   toProposalInput,
-  withCurrentFloors,
-  type PipelineId,
-  type PolicyText,
-  type RuleOrigins,
-} from '../../core';
+} from '../../core/domain/workload/gates/buildPolicyInput';
+import { withCurrentFloors } from '../../core/domain/workload/gates/withCurrentFloors';
+import { resolveActionDescriptors } from '../../core/execution/resolveActionDescriptors';
+import { getClusterOrThrow } from '../../core/kube/Clusters';
+import { findPipelineTemplate } from '../../core/kube/templates';
+import type { PolicyText } from '../../core/policy/formatRegoErrors';
+import { findObjectedActions } from '../../core/reconciler/trackObjections';
 import type { PolicyContext } from './authorizePipelineRead';
 import { withBackdatedRules } from './reevaluateGates';
 

@@ -6,13 +6,13 @@ import {
 import type { SharedValues } from './environments/separatePlatformValues';
 import { EnvironmentRemover } from './environments/EnvironmentRemover';
 import { Provisioner, type ProvisionerOptions } from './apply/Provisioner';
-import {
-  assertNotConnected,
-  type CallContext,
-  type ClusterObjects,
-  type CoreServices,
-  getClusterOrThrow,
-} from '../../core';
+import { assertNotConnected } from '../../core/api/inventory/assertNotConnected';
+import type { ClusterObjects } from '../../core/kube/ClusterObjects';
+import { getClusterOrThrow } from '../../core/kube/Clusters';
+import type {
+  CallContext,
+  CoreServices,
+} from '../../core/wiring/createCoreServices';
 import { withPipelineInheritance } from './pipelines/withPipelineInheritance';
 
 /** The provisioning services of one cluster. */

@@ -3,13 +3,11 @@ import { addPipelineFormRoutes } from './pipelines/pipelineForms';
 import { registerDeleteEnvironment } from './environments/registerDeleteEnvironment';
 import { findOutdated } from './environments/findOutdated';
 import { addProvisioningRoutes } from './router';
-import {
-  type CoreServices,
-  type ExtensionRegistry,
-  findEnvironment,
-  getClusterOrThrow,
-  readBudget,
-} from '../../core';
+import { readBudget } from '../../core/domain/pipeline/budget';
+import { getClusterOrThrow } from '../../core/kube/Clusters';
+import { findEnvironment } from '../../core/kube/templates';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { findProvisioning } from './createProvisioning';
 import { describeInheritance } from './pipelines/pipelineDependents';
 

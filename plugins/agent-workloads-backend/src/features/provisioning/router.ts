@@ -6,12 +6,12 @@ import type {
   ManifestResult,
   ObjectKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { RouteHelpers } from '../../core/api/rest/handlers';
 import {
-  type CoreServices,
   getValidatedQuery,
   parseObjectRefParams,
-  type RouteHelpers,
-} from '../../core';
+} from '../../core/api/rest/requestParams';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import {
   createArgoNamespace,
   planArgoNamespace,

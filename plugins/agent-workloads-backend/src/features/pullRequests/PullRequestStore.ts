@@ -1,18 +1,20 @@
 import type { PullRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
+import type { WorkloadResource } from '../../core/api/permissions/resource';
+import { truncateObjective } from '../../core/api/workloads/workloadViews';
+import { sha256Hex } from '../../core/domain/digest';
+import { toLocalDay } from '../../core/domain/rules/days';
+import { applyFilter } from '../../core/storage/history/filterSql';
 import {
-  applyFilter,
   narrowFilter,
   SCOPE_COLUMNS,
-  sha256Hex,
-  toLocalDay,
-  toStorableRow,
-  truncateObjective,
-  type AttemptRecord,
-  type CoreServices,
-  type HistoryFilter,
-  type WorkloadResource,
-} from '../../core';
+} from '../../core/storage/history/narrowFilter';
+import type {
+  AttemptRecord,
+  HistoryFilter,
+} from '../../core/storage/history/records';
+import { toStorableRow } from '../../core/storage/history/storable';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { planNextPoll } from './pollSchedule';
 import { toPullRequestView } from './toPullRequestView';
 import {

@@ -1,5 +1,5 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { getErrorMessage } from '../../core';
+import { getErrorMessage } from '../../core/domain/text';
 import type { GitServers } from './GitServers';
 import type { PullRequestStore } from './PullRequestStore';
 import { GITLAB_ROLE_PROBLEM } from './toPullRequestView';

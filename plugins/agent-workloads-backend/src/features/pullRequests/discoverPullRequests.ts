@@ -1,11 +1,9 @@
 import { stringifyError } from '@backstage/errors';
-import {
-  mapLimited,
-  RunFiles,
-  toArchivedRun,
-  type AttemptRecord,
-  type CoreServices,
-} from '../../core';
+import type { AttemptRecord } from '../../core/storage/history/records';
+import { mapLimited } from '../../core/storage/runFiles/mapLimited';
+import { RunFiles } from '../../core/storage/runFiles/RunFiles';
+import { toArchivedRun } from '../../core/storage/runFiles/storedRun';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import type { PullRequestStore } from './PullRequestStore';
 import { parseReportedUrl, type TrackedPullRequest } from './tracking';
 

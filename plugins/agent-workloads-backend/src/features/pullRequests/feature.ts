@@ -5,14 +5,14 @@ import {
   type RequestResult,
   type TargetPullRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  getValidatedQuery,
-  normalizeTargetRef,
-  type CallContext,
-  type CoreServices,
-  type ExtensionRegistry,
-  type HistoryFilter,
-} from '../../core';
+import { getValidatedQuery } from '../../core/api/rest/requestParams';
+import { normalizeTargetRef } from '../../core/domain/pipeline/target';
+import type { HistoryFilter } from '../../core/storage/history/records';
+import type {
+  CallContext,
+  CoreServices,
+} from '../../core/wiring/createCoreServices';
+import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { discoverPullRequests } from './discoverPullRequests';
 import { GitServers } from './GitServers';
 import { pollPullRequests, ROUND_SECONDS } from './pollPullRequests';

@@ -1,5 +1,6 @@
 import { TestDatabases } from '@backstage/backend-test-utils';
-import type { AttemptRecord, CoreServices } from '../../core';
+import type { AttemptRecord } from '../../core/storage/history/records';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { migrate } from '../../core/storage/history/migrate';
 import { FakeClock } from '../../testUtils';
 import { openTestDatabase } from '../../testUtils/openTestDatabase';

@@ -1,4 +1,5 @@
-import { getErrorMessage, type Clock } from '../../core';
+import { getErrorMessage } from '../../core/domain/text';
+import type { Clock } from '../../core/runtime/Clock';
 import type { GitServers, RepositoryApi } from './GitServers';
 import { canWait, choosePollSubjects, needsChecks } from './pollSchedule';
 import type { PullRequestStore, StoredPullRequest } from './PullRequestStore';

@@ -1,4 +1,6 @@
-import { describeFetchError, parseJson, readBoundedText } from '../../core';
+import { parseJson } from '../../core/domain/parseJson';
+import { describeFetchError } from '../../core/domain/text';
+import { readBoundedText } from '../../core/policy/readBoundedText';
 import type { RepositoryApi } from './GitServers';
 import type { Endpoint } from './providers';
 import type { Cached } from './tracking';

@@ -1,4 +1,4 @@
-import { getErrorMessage } from '../../core';
+import { getErrorMessage } from '../../core/domain/text';
 import type { RepositoryApi } from './GitServers';
 import { needsChecks, type PollSubjects } from './pollSchedule';
 import type { Endpoint } from './providers';

@@ -1,5 +1,6 @@
 import type { Approval } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { CoreServices, ReadOptions } from '../../core';
+import type { ReadOptions } from '../../core/api/artifacts/readArtifacts';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { getApproval } from './answers';
 import { recordReceipt } from './recordReceipt';
 import { hasResult, isUndecided } from './toApprovalView';

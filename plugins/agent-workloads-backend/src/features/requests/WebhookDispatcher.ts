@@ -4,18 +4,18 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError, stringifyError } from '@backstage/errors';
 import { Webhook } from 'standardwebhooks';
-import {
-  Controller,
-  describeFetchError,
-  hasErrorName,
-  repeat,
-  type ApprovalsConfig,
-  type CoreServices,
-  type ReadOptions,
-  type StoredRequest,
-  type WebhookDelivery,
-  type WebhookEvent,
-} from '../../core';
+import type { ReadOptions } from '../../core/api/artifacts/readArtifacts';
+import type { ApprovalsConfig } from '../../core/config/approvalsConfig';
+import { describeFetchError } from '../../core/domain/text';
+import { Controller } from '../../core/runtime/Controller';
+import { hasErrorName } from '../../core/runtime/hasErrorName';
+import { repeat } from '../../core/runtime/repeat';
+import type {
+  StoredRequest,
+  WebhookDelivery,
+  WebhookEvent,
+} from '../../core/storage/RequestStore';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { recordReceipt } from './recordReceipt';
 import { hasResult, isUndecided } from './toApprovalView';
 

@@ -8,27 +8,35 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { NotAllowedError, NotFoundError } from '@backstage/errors';
 import {
-  getWorkload,
-  getErrorMessage,
-  hasErrorName,
   readRunFiles,
-  loadAttempt,
+  type ReadOptions,
+} from '../../core/api/artifacts/readArtifacts';
+import type { WorkloadRef } from '../../core/api/permissions/resource';
+import type { AttemptSnapshot } from '../../core/api/workloads/AttemptReader';
+import {
   revokeApprovals,
   withdrawWorkload,
-  getRequestKey,
+} from '../../core/api/workloads/controlWorkload';
+import {
+  getWorkload,
+  loadAttempt,
+} from '../../core/api/workloads/readWorkloads';
+import type { Dossier } from '../../core/domain/gate/dossier';
+import {
   haveSameProposal,
-  ignoreNotFound,
   listGateNodes,
+} from '../../core/domain/gate/unopenedGates';
+import { getRequestKey } from '../../core/domain/run/requestKey';
+import { getErrorMessage } from '../../core/domain/text';
+import {
   toStopTarget,
   describeStop,
-  type AttemptSnapshot,
-  type CoreServices,
-  type Dossier,
-  type ReadOptions,
   type StopTarget,
-  type StoredRequest,
-  type WorkloadRef,
-} from '../../core';
+} from '../../core/domain/workload/storedStops';
+import { hasErrorName } from '../../core/runtime/hasErrorName';
+import { ignoreNotFound } from '../../core/runtime/ignoreNotFound';
+import type { StoredRequest } from '../../core/storage/RequestStore';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import {
   isCarriedOut,
   isUndecided,

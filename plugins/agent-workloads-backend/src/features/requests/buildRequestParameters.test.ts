@@ -1,5 +1,5 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { WorkflowTemplate } from '../../core';
+import type { WorkflowTemplate } from '../../core/domain/argo/types';
 import { buildRequestParameters } from './buildRequestParameters';
 
 it("replaces a template's warnings by a general one if a pipeline with a request step has no room for them", () => {

@@ -4,7 +4,8 @@ import {
   type Proposal,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError } from '@backstage/errors';
-import { listUserParameters, type WorkflowTemplate } from '../../core';
+import type { WorkflowTemplate } from '../../core/domain/argo/types';
+import { listUserParameters } from '../../core/domain/pipeline/preflightParameters';
 
 /** The maximum length of a workload parameter. A pipeline with a request step has `MAX_PARTS` such parameters. */
 const PART_LENGTH = 768;

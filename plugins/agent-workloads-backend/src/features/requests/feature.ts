@@ -1,14 +1,14 @@
 import type { ApprovalRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Router } from 'express';
+import type { RouteHelpers } from '../../core/api/rest/handlers';
 import {
-  BODY_LIMIT,
   getValidatedQuery,
   parseWorkloadParams,
-  withAuditEvent,
-  type CoreServices,
-  type ExtensionRegistry,
-  type RouteHelpers,
-} from '../../core';
+} from '../../core/api/rest/requestParams';
+import { BODY_LIMIT } from '../../core/api/rest/validation';
+import { withAuditEvent } from '../../core/runtime/audited';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { getApproval, getApprovalOfWorkload, withdrawRequest } from './answers';
 import { LongPolls } from './LongPolls';
 import { createApprovalBodyParser } from './readApprovalBody';

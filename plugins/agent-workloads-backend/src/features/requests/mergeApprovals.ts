@@ -1,5 +1,5 @@
 import type { Approval } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { canonicalJson } from '../../core';
+import { canonicalJson } from '../../core/domain/digest';
 
 /** The first of these states that any gate has is the state of the request. */
 const PRECEDENCE: ReadonlyArray<Approval['state']> = [

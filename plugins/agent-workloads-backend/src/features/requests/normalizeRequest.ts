@@ -1,6 +1,6 @@
 import type { ApprovalRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError } from '@backstage/errors';
-import { isRecord } from '../../core';
+import { isRecord } from '../../core/domain/isRecord';
 
 /** The same limit as for a proposal. */
 const MAX_NESTING_DEPTH = 64;

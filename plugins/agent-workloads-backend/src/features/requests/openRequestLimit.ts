@@ -1,6 +1,8 @@
 import { isFinalPhase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { NotAllowedError } from '@backstage/errors';
-import { hasErrorName, type CoreServices, type OpenRequest } from '../../core';
+import { hasErrorName } from '../../core/runtime/hasErrorName';
+import type { OpenRequest } from '../../core/storage/RequestStore';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 
 /** Longer than a call to the cluster can take. */
 const CREATE_TIMEOUT_MS = 2 * 60_000;

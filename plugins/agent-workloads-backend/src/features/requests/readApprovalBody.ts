@@ -5,7 +5,8 @@ import {
 import { InputError } from '@backstage/errors';
 import { raw, Router } from 'express';
 import { assertShallow } from './normalizeRequest';
-import { isRecord, getErrorMessage } from '../../core';
+import { isRecord } from '../../core/domain/isRecord';
+import { getErrorMessage } from '../../core/domain/text';
 import { spec } from '../../schema/openapi.generated';
 
 interface Schema {

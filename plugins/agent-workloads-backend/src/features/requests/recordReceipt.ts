@@ -1,6 +1,6 @@
 import type { Approval } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
-import type { CoreServices } from '../../core';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 
 /**
  * Records that a client gets this answer, if it is a usable approval. Nobody waits for the write, because it would come

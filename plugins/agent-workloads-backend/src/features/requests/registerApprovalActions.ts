@@ -5,7 +5,8 @@ import { assertShallow } from './normalizeRequest';
 import { withdrawRequest } from './answers';
 import type { LongPolls } from './LongPolls';
 import { submitRequest } from './submitRequest';
-import { type CoreServices, withAuditEvent } from '../../core';
+import { withAuditEvent } from '../../core/runtime/audited';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 
 const READ_TIMEOUT_MS = 60_000;
 

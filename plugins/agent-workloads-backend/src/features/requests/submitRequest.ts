@@ -11,30 +11,31 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import { ConflictError, InputError, NotAllowedError } from '@backstage/errors';
+import { NotAdmittedError } from '../../core/admission/admission';
+import { assertNotConnected } from '../../core/api/inventory/assertNotConnected';
+import { computeLaunchId } from '../../core/api/workloads/buildLaunchSpec';
+import type { Person } from '../../core/api/workloads/CallerResolver';
+import { createWorkload } from '../../core/api/workloads/createWorkload';
 import {
-  areSpecsEquivalent,
-  assertCacheSynced,
-  assertNoProblems,
-  assertNotConnected,
-  buildRequestContent,
-  computeDigest,
-  computeLaunchId,
-  hasErrorName,
-  type CoreServices,
-  createWorkload,
-  getClusterOrThrow,
-  listReadsUserWarnings,
-  listRepeatedSpecs,
-  NotAdmittedError,
-  type Person,
   type PreparedLaunch,
   prepareLaunch,
-  type Problem,
-  FALLBACK_GATE_SECONDS,
+} from '../../core/api/workloads/prepareLaunch';
+import { assertNoProblems } from '../../core/api/workloads/validateRunStart';
+import { listReadsUserWarnings } from '../../core/domain/actions/actionDescriptors';
+import {
+  buildRequestContent,
   type RequestContent,
-  resolveActionDescriptors,
-  type StoredRequest,
-} from '../../core';
+} from '../../core/domain/contract/requestContent';
+import { computeDigest } from '../../core/domain/digest';
+import { FALLBACK_GATE_SECONDS } from '../../core/domain/pipeline/gateSeconds';
+import type { Problem } from '../../core/domain/pipeline/problem';
+import { listRepeatedSpecs } from '../../core/domain/workload/launch/listRepeatedSpecs';
+import { areSpecsEquivalent } from '../../core/domain/workload/spec';
+import { resolveActionDescriptors } from '../../core/execution/resolveActionDescriptors';
+import { assertCacheSynced, getClusterOrThrow } from '../../core/kube/Clusters';
+import { hasErrorName } from '../../core/runtime/hasErrorName';
+import type { StoredRequest } from '../../core/storage/RequestStore';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { normalizeRequest } from './normalizeRequest';
 import { buildRequestParameters } from './buildRequestParameters';
 import { toAskedApproval } from './toApprovalView';

@@ -11,16 +11,16 @@ import {
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  canonicalJson,
-  describeDeniedProposal,
   describeEarlyActions,
   listStartedEarlyActions,
   toPortalResult,
-  truncate,
-  isPolicyError,
-  UNCONFIRMED_POLICY_CODE,
-  type Dossier,
-} from '../../core';
+} from '../../core/domain/actions/actionRecords';
+import { canonicalJson } from '../../core/domain/digest';
+import type { Dossier } from '../../core/domain/gate/dossier';
+import { describeDeniedProposal } from '../../core/domain/gate/evaluateGate';
+import { UNCONFIRMED_POLICY_CODE } from '../../core/domain/gate/unconfirmedPolicy';
+import { isPolicyError } from '../../core/domain/rules/policyErrors';
+import { truncate } from '../../core/domain/text';
 
 type ApprovalStatus = Pick<Approval, 'state' | 'message'>;
 

@@ -6,10 +6,10 @@ import {
 import {
   packNodes,
   type NodeCompression,
-  type NodeReset,
-  type Suspension,
-  type Workflow,
-} from '../../core';
+} from '../../core/domain/argo/nodes/nodes';
+import type { NodeReset } from '../../core/domain/argo/nodes/resetNodes';
+import type { Workflow } from '../../core/domain/argo/types';
+import type { Suspension } from '../../core/domain/run/start/suspension';
 
 const ENDED_LABELS = [
   'workflows.argoproj.io/completed',

@@ -1,12 +1,12 @@
+import type { TemplateLookup } from '../../core/domain/argo/templates/resolveTemplate';
+import type { Workflow } from '../../core/domain/argo/types';
+import { formatStepNames } from '../../core/domain/formatStepNames';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
 import {
-  formatStepNames,
   listPipelineEdits,
-  type Connection,
   type PipelineEdit,
-  type ReleasedSteps,
-  type TemplateLookup,
-  type Workflow,
-} from '../../core';
+} from '../../core/domain/run/pipelineEdits';
+import type { ReleasedSteps } from '../../core/domain/run/suspend/listReleasedSteps';
 
 /** A retry runs the templates that Argo stored. So an edit refuses it, unless that can't affect the `remaining` steps. */
 export function checkTemplateEdits(

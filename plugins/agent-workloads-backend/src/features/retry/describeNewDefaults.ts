@@ -1,11 +1,9 @@
 import { agentWorkloadArtifactReadPermission } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  showParameterChanges,
-  truncate,
-  type AttemptRecord,
-  type CallContext,
-  type LiveWorkload,
-} from '../../core';
+import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import { showParameterChanges } from '../../core/api/workloads/showParameters';
+import { truncate } from '../../core/domain/text';
+import type { AttemptRecord } from '../../core/storage/history/records';
+import type { CallContext } from '../../core/wiring/createCoreServices';
 
 const MAX_LISTED = 10;
 const MAX_VALUE_LENGTH = 100;

@@ -1,9 +1,7 @@
 import type { RetryRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  parseWorkloadParams,
-  type CoreServices,
-  type ExtensionRegistry,
-} from '../../core';
+import { parseWorkloadParams } from '../../core/api/rest/requestParams';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { previewRetry, retryRun } from './retryRun';
 
 const PATH = '/workloads/:cluster/:namespace/:name/retry';

@@ -1,4 +1,5 @@
-import type { LiveWorkload, Workflow } from '../../core';
+import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import type { Workflow } from '../../core/domain/argo/types';
 
 const POLICY = 'agent-workloads-terms';
 const UPDATE =

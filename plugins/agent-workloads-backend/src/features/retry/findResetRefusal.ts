@@ -1,16 +1,15 @@
+import { getEffectiveSpec } from '../../core/domain/argo/effectiveSpec';
+import { findEndingNodes } from '../../core/domain/argo/nodes/findEndingNodes';
+import { findFailureHandler } from '../../core/domain/argo/nodes/findFailureHandler';
+import { hasFailed } from '../../core/domain/argo/nodes/hasFailed';
+import { locateNode } from '../../core/domain/argo/nodes/locateNode';
 import {
-  findEndingNodes,
-  findFailureHandler,
-  findReachable,
-  getEffectiveSpec,
-  hasFailed,
   isStepNode,
-  locateNode,
-  wasInterrupted,
-  type ArgoNode,
   type NodeReset,
-  type Workflow,
-} from '../../core';
+} from '../../core/domain/argo/nodes/resetNodes';
+import { wasInterrupted } from '../../core/domain/argo/nodes/wasInterrupted';
+import type { ArgoNode, Workflow } from '../../core/domain/argo/types';
+import { findReachable } from '../../core/domain/findReachable';
 import { formatRetryStep } from './formatRetryStep';
 
 type Nodes = Readonly<Record<string, ArgoNode>>;

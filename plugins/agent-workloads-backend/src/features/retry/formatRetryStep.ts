@@ -1,4 +1,5 @@
-import { formatNodeTitle, type ArgoNode, type Workflow } from '../../core';
+import { formatNodeTitle } from '../../core/domain/argo/nodes/formatNodeTitle';
+import type { ArgoNode, Workflow } from '../../core/domain/argo/types';
 
 /** Callers needn't be allowed to see values, so the name has no loop item. */
 export function formatRetryStep(workflow: Workflow, node: ArgoNode): string {

@@ -1,14 +1,12 @@
-import {
-  getErrorMessage,
-  hasErrorName,
-  hasFailed,
-  limitToConnection,
-  mapLimited,
-  type AttemptRecord,
-  type LiveWorkload,
-  type NodeReset,
-  type ReadContext,
-} from '../../core';
+import { limitToConnection } from '../../core/api/artifacts/limitToConnection';
+import type { ReadContext } from '../../core/api/artifacts/readArtifacts';
+import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import { hasFailed } from '../../core/domain/argo/nodes/hasFailed';
+import type { NodeReset } from '../../core/domain/argo/nodes/resetNodes';
+import { getErrorMessage } from '../../core/domain/text';
+import { hasErrorName } from '../../core/runtime/hasErrorName';
+import type { AttemptRecord } from '../../core/storage/history/records';
+import { mapLimited } from '../../core/storage/runFiles/mapLimited';
 import { readLogEnd } from '../logs';
 
 const MAX_LOGS = 20;

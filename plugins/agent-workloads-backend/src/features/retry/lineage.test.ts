@@ -1,4 +1,4 @@
-import { WatermarkStore } from '../../core';
+import { WatermarkStore } from '../../core/storage/WatermarkStore';
 import { START_RULE, startJob, stopBackends } from './__testUtils__/startJob';
 
 jest.setTimeout(60_000);

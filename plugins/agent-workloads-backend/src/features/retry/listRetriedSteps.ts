@@ -1,12 +1,10 @@
 import type { RetryPreview } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  groupBy,
-  isGroupTemplate,
-  isInExitHandler,
-  type NodeReset,
-  type ReleasedSteps,
-  type Run,
-} from '../../core';
+import { isInExitHandler } from '../../core/domain/argo/nodes/locateNode';
+import type { NodeReset } from '../../core/domain/argo/nodes/resetNodes';
+import { isGroupTemplate } from '../../core/domain/argo/templates/calls';
+import { groupBy } from '../../core/domain/groupBy';
+import type { Run } from '../../core/domain/run/Run';
+import type { ReleasedSteps } from '../../core/domain/run/suspend/listReleasedSteps';
 
 export type RetriedSteps = Pick<RetryPreview, Kind | 'isIncomplete'>;
 

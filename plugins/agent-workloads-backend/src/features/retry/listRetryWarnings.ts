@@ -2,16 +2,16 @@ import {
   isFinalPhase,
   LABELS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import { findFailureHandler } from '../../core/domain/argo/nodes/findFailureHandler';
+import { readNodes } from '../../core/domain/argo/nodes/nodes';
 import {
-  findFailureHandler,
-  formatStepNames,
   isStepNode,
-  listByLabel,
-  readNodes,
-  type LiveWorkload,
   type NodeReset,
-  type Workflow,
-} from '../../core';
+} from '../../core/domain/argo/nodes/resetNodes';
+import type { Workflow } from '../../core/domain/argo/types';
+import { formatStepNames } from '../../core/domain/formatStepNames';
+import { listByLabel } from '../../core/kube/listByLabel';
 import { formatRetryStep } from './formatRetryStep';
 
 /** What a retry doesn't know or can't prevent, and the person who starts it should check. */

@@ -1,4 +1,5 @@
-import type { Run, WorkflowTemplate } from '../../core';
+import type { WorkflowTemplate } from '../../core/domain/argo/types';
+import type { Run } from '../../core/domain/run/Run';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import { aGate } from '../../testUtils/aGate';
 import { aFailedJob, FAILED_AT } from './__testUtils__/aFailedJob';

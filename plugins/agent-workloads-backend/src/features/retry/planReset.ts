@@ -1,21 +1,24 @@
 import {
-  countStartedSteps,
-  formatStepNames,
-  listRemainingSteps,
-  matchStartRules,
   readNodes,
-  resetNodes,
-  toKubeTimestamp,
-  type AttemptRecord,
-  type Connection,
   type NodeCompression,
+} from '../../core/domain/argo/nodes/nodes';
+import {
+  resetNodes,
   type NodeReset,
-  type Run,
+} from '../../core/domain/argo/nodes/resetNodes';
+import type { TemplateLookup } from '../../core/domain/argo/templates/resolveTemplate';
+import type { Workflow, WorkflowTemplate } from '../../core/domain/argo/types';
+import { formatStepNames } from '../../core/domain/formatStepNames';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
+import { matchStartRules } from '../../core/domain/rules/approval/matchStartRules';
+import type { Run } from '../../core/domain/run/Run';
+import {
+  countStartedSteps,
   type Suspension,
-  type TemplateLookup,
-  type Workflow,
-  type WorkflowTemplate,
-} from '../../core';
+} from '../../core/domain/run/start/suspension';
+import { listRemainingSteps } from '../../core/domain/run/suspend/listReleasedSteps';
+import { toKubeTimestamp } from '../../core/domain/time';
+import type { AttemptRecord } from '../../core/storage/history/records';
 import { checkTemplateEdits } from './checkTemplateEdits';
 import { findResetRefusal } from './findResetRefusal';
 import {

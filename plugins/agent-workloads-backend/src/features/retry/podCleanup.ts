@@ -1,11 +1,8 @@
-import {
-  getEffectiveSpec,
-  parseDurationSeconds,
-  toKubeTimestamp,
-  wasInterrupted,
-  type ArgoNode,
-  type Workflow,
-} from '../../core';
+import { getEffectiveSpec } from '../../core/domain/argo/effectiveSpec';
+import { parseDurationSeconds } from '../../core/domain/argo/nodes/duration';
+import { wasInterrupted } from '../../core/domain/argo/nodes/wasInterrupted';
+import type { ArgoNode, Workflow } from '../../core/domain/argo/types';
+import { toKubeTimestamp } from '../../core/domain/time';
 
 // Argo schedules a pod's deletion and its SIGKILL by name, and the pod of a retried step has the same name again.
 

@@ -1,13 +1,13 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
 import type {
   ArgoNode,
-  LiveWorkload,
   Workflow,
   WorkflowTemplate,
-} from '../../core';
+  ArgoWorkflowSpec,
+} from '../../core/domain/argo/types';
 import { findFailureHandler } from '../../core/domain/argo/nodes/findFailureHandler';
 import { resetNodes } from '../../core/domain/argo/nodes/resetNodes';
-import type { ArgoWorkflowSpec } from '../../core/domain/argo/types';
 import {
   computeSharedFieldsDigest,
   SHARED_FIELDS_ANNOTATION,

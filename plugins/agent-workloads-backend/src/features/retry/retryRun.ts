@@ -4,19 +4,17 @@ import type {
   RetryPreview,
   RetryRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  assertAdmitted,
-  authorizeRunAgain,
-  evaluateRetry,
-  listQuorumApprovers,
-  previewNewerRuns,
-  readSuspension,
-  retryOnConflict,
-  toStopTarget,
-  type LiveWorkload,
-  type ReadContext,
-  type WorkloadRef,
-} from '../../core';
+import { assertAdmitted } from '../../core/admission/admission';
+import type { ReadContext } from '../../core/api/artifacts/readArtifacts';
+import { previewNewerRuns } from '../../core/api/gates/listNewerRuns';
+import type { WorkloadRef } from '../../core/api/permissions/resource';
+import { authorizeRunAgain } from '../../core/api/workloads/controlWorkload';
+import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import { listQuorumApprovers } from '../../core/domain/gate/requirements';
+import { readSuspension } from '../../core/domain/run/start/suspension';
+import { evaluateRetry } from '../../core/domain/workload/runAgain';
+import { toStopTarget } from '../../core/domain/workload/storedStops';
+import { retryOnConflict } from '../../core/runtime/retryOnConflict';
 import { describeNewDefaults } from './describeNewDefaults';
 import { keepFailedLogs } from './keepFailedLogs';
 import { planRetry, type RetryPlan } from './planRetry';

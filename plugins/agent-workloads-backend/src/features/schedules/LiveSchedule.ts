@@ -1,17 +1,19 @@
 import type { AgentWorkloadSchedule } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { NotFoundError } from '@backstage/errors';
 import {
-  createTemplateLookup,
-  isRecord,
   toResourceRef,
-  verifyScheduleRequester,
-  type ClusterStore,
-  type ScheduleRequester,
-  type Sealer,
-  type TemplateName,
   type WorkloadRef,
   type WorkloadResource,
-} from '../../core';
+} from '../../core/api/permissions/resource';
+import { isRecord } from '../../core/domain/isRecord';
+import type { TemplateName } from '../../core/domain/pipeline/connected/listedTemplates';
+import {
+  verifyScheduleRequester,
+  type ScheduleRequester,
+} from '../../core/domain/workload/seals/schedule';
+import type { Sealer } from '../../core/domain/workload/seals/Sealer';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { createTemplateLookup } from '../../core/kube/templates';
 import type { ScheduledPipeline } from './resolveScheduledSpec';
 
 /** A schedule with the facts that permission rules can check. They are those of the workloads that it launches. */

@@ -7,18 +7,18 @@ import {
   type ScheduleView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Permission } from '@backstage/plugin-permission-common';
-import {
-  describeReadOnly,
-  findLauncherDenial,
-  getClusterOrThrow,
-  type AllowedNamespaces,
-  type CallContext,
-  type ClusterStore,
-  type NamespacePermission,
-  type NamespaceRef,
-  type Person,
-  type WorkloadRef,
-} from '../../core';
+import type {
+  AllowedNamespaces,
+  NamespacePermission,
+} from '../../core/api/permissions/NamespacePermissions';
+import type { NamespaceRef } from '../../core/api/permissions/namespaceResource';
+import type { WorkloadRef } from '../../core/api/permissions/resource';
+import type { Person } from '../../core/api/workloads/CallerResolver';
+import { findLauncherDenial } from '../../core/domain/pipeline/connected/launchers';
+import { describeReadOnly } from '../../core/domain/pipeline/connected/readOnly';
+import { getClusterOrThrow } from '../../core/kube/Clusters';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { CallContext } from '../../core/wiring/createCoreServices';
 import {
   getScheduledTemplateName,
   scheduleNotFoundError,

@@ -14,26 +14,32 @@ import {
   type ScheduleRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { findTimingProblem } from './planSchedule';
+import { isOutsideEnvironment } from '../../core/api/masking/createRunMask';
+import { keepHiddenValues } from '../../core/api/masking/maskParameters';
+import type { WorkloadRef } from '../../core/api/permissions/resource';
+import { assertLauncher } from '../../core/api/workloads/assertLauncher';
 import {
-  assertLauncher,
-  assertNoProblems,
   computeLaunchId,
-  computeScheduleDigest,
   generateWorkloadName,
-  hasErrorName,
-  isOutsideEnvironment,
-  keepHiddenValues,
+} from '../../core/api/workloads/buildLaunchSpec';
+import type { Person } from '../../core/api/workloads/CallerResolver';
+import {
+  prepareLaunch,
+  type PreparedLaunch,
+} from '../../core/api/workloads/prepareLaunch';
+import { assertNoProblems } from '../../core/api/workloads/validateRunStart';
+import {
   completeSentSpec,
   listRepeatedSpecs,
-  prepareLaunch,
-  retryOnConflict,
+} from '../../core/domain/workload/launch/listRepeatedSpecs';
+import {
+  computeScheduleDigest,
   sealScheduleRequester,
-  type CallContext,
-  type ClusterStore,
-  type Person,
-  type PreparedLaunch,
-  type WorkloadRef,
-} from '../../core';
+} from '../../core/domain/workload/seals/schedule';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { hasErrorName } from '../../core/runtime/hasErrorName';
+import { retryOnConflict } from '../../core/runtime/retryOnConflict';
+import type { CallContext } from '../../core/wiring/createCoreServices';
 import {
   getScheduledTemplateName,
   summarizeWorkloadTemplate,

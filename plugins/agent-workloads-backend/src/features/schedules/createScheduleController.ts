@@ -3,18 +3,15 @@ import {
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
-import {
-  createControllerService,
-  getNamespaceState,
-  getScheduledTime,
-  hasErrorName,
-  isAwaitingAccess,
-  parseQueueKey,
-  toQueueKey,
-  type ControllerOptions,
-  type ObjectRef,
-  type Service,
-} from '../../core';
+import { getScheduledTime } from '../../core/domain/workload/launch/scheduledNames';
+import { getNamespaceState } from '../../core/kube/getNamespaceState';
+import { isAwaitingAccess } from '../../core/kube/isAwaitingAccess';
+import type { ObjectRef } from '../../core/kube/storedObjects';
+import { parseQueueKey, toQueueKey } from '../../core/reconciler/queueKeys';
+import type { ControllerOptions } from '../../core/runtime/Controller';
+import { createControllerService } from '../../core/runtime/createControllerService';
+import { hasErrorName } from '../../core/runtime/hasErrorName';
+import type { Service } from '../../core/runtime/Service';
 import { reconcileSchedule } from './reconcileSchedule';
 import type { ScheduleDependencies } from './launchScheduled';
 

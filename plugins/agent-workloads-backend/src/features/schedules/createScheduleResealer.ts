@@ -1,12 +1,10 @@
 import { stringifyError } from '@backstage/errors';
-import {
-  isAwaitingAccess,
-  repeat,
-  resealSchedule,
-  toQueueKey,
-  type ObjectRef,
-  type Service,
-} from '../../core';
+import { resealSchedule } from '../../core/domain/workload/seals/schedule';
+import { isAwaitingAccess } from '../../core/kube/isAwaitingAccess';
+import type { ObjectRef } from '../../core/kube/storedObjects';
+import { toQueueKey } from '../../core/reconciler/queueKeys';
+import { repeat } from '../../core/runtime/repeat';
+import type { Service } from '../../core/runtime/Service';
 import type { ScheduleDependencies } from './launchScheduled';
 
 const INTERVAL_MS = 60_000;

@@ -2,16 +2,18 @@ import type {
   AgentWorkloadSchedule,
   AgentWorkloadSpec,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { WorkflowTemplate } from '../../core/domain/argo/types';
 import {
   checkConnectedParameters,
   checkConnectedSpec,
   checkConnectedTemplate,
-  checkParameters,
-  type ClusterStore,
+} from '../../core/domain/pipeline/connected/preflightConnected';
+import { checkParameters } from '../../core/domain/pipeline/preflightParameters';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import {
   createTemplateLookup,
   findEnvironment,
-  type WorkflowTemplate,
-} from '../../core';
+} from '../../core/kube/templates';
 import { summarizeWorkloadTemplate } from './LiveSchedule';
 
 /** Why the values of a schedule do not fit this version of its pipeline. */

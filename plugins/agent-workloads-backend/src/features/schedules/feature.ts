@@ -3,15 +3,15 @@ import type { ScheduleRequest } from '@agent-workloads/backstage-plugin-agent-wo
 import { createScheduleController } from './createScheduleController';
 import { createScheduleResealer } from './createScheduleResealer';
 import { describeBrokenSchedules } from './describeBrokenSchedules';
+import type { RouteHelpers } from '../../core/api/rest/handlers';
 import {
-  describeLaunched,
   getValidatedQuery,
   parseObjectRefParams,
-  type CallOptions,
-  type CoreServices,
-  type ExtensionRegistry,
-  type RouteHelpers,
-} from '../../core';
+} from '../../core/api/rest/requestParams';
+import type { CallOptions } from '../../core/api/workloads/CallerResolver';
+import { describeLaunched } from '../../core/api/workloads/readWorkloads';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { listSchedules, describeSchedule, getSchedule } from './queries';
 import { createSchedule, updateSchedule, deleteSchedule } from './commands';
 import { runSchedule } from './runSchedule';

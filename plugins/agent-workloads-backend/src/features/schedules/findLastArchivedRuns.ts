@@ -1,10 +1,7 @@
-import {
-  toResourceRef,
-  type AllowedWorkloads,
-  type History,
-  type HistoryFilter,
-  type RunResult,
-} from '../../core';
+import { toResourceRef } from '../../core/api/permissions/resource';
+import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
+import type { History, RunResult } from '../../core/storage/history/History';
+import type { HistoryFilter } from '../../core/storage/history/records';
 import type { LiveSchedule } from './LiveSchedule';
 
 /** The last ended run that the caller may read, by the resource ref of its schedule. It may have left the cluster. */

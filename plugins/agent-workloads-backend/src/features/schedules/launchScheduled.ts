@@ -6,18 +6,18 @@ import {
   type AgentWorkloadSchedule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ForwardedError, InputError } from '@backstage/errors';
+import { createWorkload } from '../../core/api/workloads/createWorkload';
+import { assertNotBeingRemoved } from '../../core/api/workloads/prepareLaunch';
 import {
   assertNoProblems,
-  assertNotBeingRemoved,
-  createWorkload,
-  getScheduledTime,
-  hasErrorName,
-  sealScheduledBy,
   validateRunStart,
-  type ClusterStore,
-  type CoreServices,
-  type NewCondition,
-} from '../../core';
+} from '../../core/api/workloads/validateRunStart';
+import type { NewCondition } from '../../core/domain/workload/conditions';
+import { getScheduledTime } from '../../core/domain/workload/launch/scheduledNames';
+import { sealScheduledBy } from '../../core/domain/workload/seals/scheduledBy';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { hasErrorName } from '../../core/runtime/hasErrorName';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { findScheduledPipeline, toLiveSchedule } from './LiveSchedule';
 import {
   findDefaultsProblem,

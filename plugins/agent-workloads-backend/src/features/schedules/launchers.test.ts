@@ -1,6 +1,6 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import request from 'supertest';
-import type { TemplateEntry } from '../../core';
+import type { TemplateEntry } from '../../core/domain/pipeline/connected/listedTemplates';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { aSchedule, aTemplate, requesterOf } from '../../testUtils';
 import {

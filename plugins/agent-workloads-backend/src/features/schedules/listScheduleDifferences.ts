@@ -3,14 +3,12 @@ import type {
   AgentWorkloadSpec,
   ScheduleView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  applyLaunchDefaults,
-  applySpecDefaults,
-  computeEffectiveTerms,
-  FALLBACK_GATE_SECONDS,
-  getTargetParameter,
-  readPipelineApproval,
-} from '../../core';
+import { readPipelineApproval } from '../../core/domain/pipeline/floor';
+import { FALLBACK_GATE_SECONDS } from '../../core/domain/pipeline/gateSeconds';
+import { getTargetParameter } from '../../core/domain/pipeline/target';
+import { computeEffectiveTerms } from '../../core/domain/workload/gates/terms';
+import { applyLaunchDefaults } from '../../core/domain/workload/launch/launchDefaults';
+import { applySpecDefaults } from '../../core/domain/workload/spec';
 import {
   isWellFormed,
   resolveScheduledSpec,

@@ -1,6 +1,6 @@
 import type { AgentWorkloadSchedule } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
-import { truncate } from '../../core';
+import { truncate } from '../../core/domain/text';
 import {
   buildNotificationScope,
   findScheduleOwner,

@@ -8,13 +8,13 @@ import {
   type AgentWorkloadSchedule,
   type AgentWorkloadScheduleStatus,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { toKubeTimestamp } from '../../core/domain/time';
 import {
-  computeStanding,
   getScheduledTime,
   getScheduledWorkloadName,
-  toKubeTimestamp,
-  type StopState,
-} from '../../core';
+} from '../../core/domain/workload/launch/scheduledNames';
+import { computeStanding } from '../../core/domain/workload/standing';
+import type { StopState } from '../../core/domain/workload/stop';
 
 /** The observed state of a schedule in one reconcile. */
 export interface ScheduleSnapshot {

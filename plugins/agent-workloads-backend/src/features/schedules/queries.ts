@@ -11,21 +11,22 @@ import {
   type ScheduleView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  CONTENT_PERMISSIONS,
   findClusterProblem,
   findNamespaceGaps,
-  summarizeGaps,
-  getClusterOrThrow,
-  getScheduledTime,
-  paginateRows,
+} from '../../core/api/inventory/cacheGaps';
+import { summarizeGaps } from '../../core/api/inventory/patternGaps';
+import { CONTENT_PERMISSIONS } from '../../core/api/masking/disclosure';
+import type { AllowedNamespaces } from '../../core/api/permissions/NamespacePermissions';
+import {
   toResourceRef,
-  type AllowedNamespaces,
-  type AllowedWorkloads,
-  type CallContext,
-  type Clusters,
-  type LiveWorkload,
   type WorkloadRef,
-} from '../../core';
+} from '../../core/api/permissions/resource';
+import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
+import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import { paginateRows } from '../../core/api/workloads/paginateRows';
+import { getScheduledTime } from '../../core/domain/workload/launch/scheduledNames';
+import { getClusterOrThrow, type Clusters } from '../../core/kube/Clusters';
+import type { CallContext } from '../../core/wiring/createCoreServices';
 import {
   toScheduleDetail,
   toScheduleSummary,

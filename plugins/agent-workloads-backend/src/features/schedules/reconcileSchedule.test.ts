@@ -4,7 +4,7 @@ import {
   type AgentWorkloadSchedule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError } from '@backstage/errors';
-import { hasErrorName } from '../../core';
+import { hasErrorName } from '../../core/runtime/hasErrorName';
 import { sealScheduleRequester } from '../../core/domain/workload/seals/schedule';
 import { createWorkloadSeals } from '../../core/domain/workload/seals/WorkloadSeals';
 import {

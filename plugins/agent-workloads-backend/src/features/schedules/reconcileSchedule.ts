@@ -3,17 +3,14 @@ import type {
   AgentWorkloadSchedule,
   AgentWorkloadScheduleStatus,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  canonicalJson,
-  createWorkloadSeals,
-  getScheduledTime,
-  getStopIntent,
-  recordLaunchKey,
-  toKubeTimestamp,
-  withCondition,
-  type ObjectRef,
-  type StopState,
-} from '../../core';
+import { recordLaunchKey } from '../../core/api/workloads/recordLaunchKey';
+import { canonicalJson } from '../../core/domain/digest';
+import { toKubeTimestamp } from '../../core/domain/time';
+import { withCondition } from '../../core/domain/workload/conditions';
+import { getScheduledTime } from '../../core/domain/workload/launch/scheduledNames';
+import { createWorkloadSeals } from '../../core/domain/workload/seals/WorkloadSeals';
+import { getStopIntent, type StopState } from '../../core/domain/workload/stop';
+import type { ObjectRef } from '../../core/kube/storedObjects';
 import { planSchedule, type DueRun, type SchedulePlan } from './planSchedule';
 import {
   CANNOT_START,

@@ -4,16 +4,16 @@ import {
   type AgentWorkloadSpec,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { z } from 'zod';
+import type { WorkflowTemplate } from '../../core/domain/argo/types';
+import { parseJson } from '../../core/domain/parseJson';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
+import type { TermsSettings } from '../../core/domain/workload/gates/terms';
 import {
   applyLaunchDefaults,
-  parseJson,
   resolveGateSeconds,
-  SPEC_DEFAULTS,
-  type Connection,
   type GateTimeSettings,
-  type TermsSettings,
-  type WorkflowTemplate,
-} from '../../core';
+} from '../../core/domain/workload/launch/launchDefaults';
+import { SPEC_DEFAULTS } from '../../core/domain/workload/spec';
 
 /** A version of a schedule's pipeline, and the config that it runs under. */
 export interface ScheduledPipeline {

@@ -16,7 +16,8 @@ import {
   aScheduled,
   aTemplate,
 } from '../../testUtils';
-import { applySpecDefaults, recordLaunchKey } from '../../core';
+import { recordLaunchKey } from '../../core/api/workloads/recordLaunchKey';
+import { applySpecDefaults } from '../../core/domain/workload/spec';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 
 const BASE = '/api/agent-workloads/schedules';

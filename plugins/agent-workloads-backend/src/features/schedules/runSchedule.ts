@@ -7,19 +7,19 @@ import {
   type ScheduleChange,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isRunning } from './planSchedule';
+import type { WorkloadRef } from '../../core/api/permissions/resource';
+import { computeLaunchId } from '../../core/api/workloads/buildLaunchSpec';
+import type { LaunchedWorkload } from '../../core/api/workloads/launchWorkload';
+import { assertNotBeingRemoved } from '../../core/api/workloads/prepareLaunch';
+import { toKubeTimestamp } from '../../core/domain/time';
 import {
-  assertNotBeingRemoved,
-  computeLaunchId,
   getNextMinute,
   getScheduledTime,
   getScheduledWorkloadName,
-  hasErrorName,
-  listByLabel,
-  toKubeTimestamp,
-  type CallContext,
-  type LaunchedWorkload,
-  type WorkloadRef,
-} from '../../core';
+} from '../../core/domain/workload/launch/scheduledNames';
+import { listByLabel } from '../../core/kube/listByLabel';
+import { hasErrorName } from '../../core/runtime/hasErrorName';
+import type { CallContext } from '../../core/wiring/createCoreServices';
 import { createScheduledWorkload } from './launchScheduled';
 import {
   assertGenerationMatches,

@@ -4,24 +4,26 @@ import {
   type ScheduleView,
   writeYaml,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { isOutsideEnvironment } from '../../core/api/masking/createRunMask';
+import {
+  getDisclosure,
+  type ContentAccess,
+} from '../../core/api/masking/disclosure';
+import { maskSpec } from '../../core/api/masking/maskParameters';
+import type { AllowedNamespaces } from '../../core/api/permissions/NamespacePermissions';
+import { toResourceRef } from '../../core/api/permissions/resource';
+import type { PipelineTitleLookup } from '../../core/api/workloads/collectFilterValues';
+import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import { summarizeRunWait } from '../../core/api/workloads/showRunWait';
+import { truncateObjective } from '../../core/api/workloads/workloadViews';
+import { describeReadOnly } from '../../core/domain/pipeline/connected/readOnly';
+import { toKubeTimestamp } from '../../core/domain/time';
 import {
   createTemplateLookup,
-  describeReadOnly,
   describeUnreadableTemplates,
   getClusterTemplates,
-  getDisclosure,
-  isOutsideEnvironment,
-  maskSpec,
-  summarizeRunWait,
-  toKubeTimestamp,
-  toResourceRef,
-  truncateObjective,
-  type AllowedNamespaces,
-  type ContentAccess,
-  type LiveWorkload,
-  type PipelineTitleLookup,
-  type RunResult,
-} from '../../core';
+} from '../../core/kube/templates';
+import type { RunResult } from '../../core/storage/history/History';
 import { findScheduleOwner } from '../notifications';
 import { isRunning, findTimingProblem } from './planSchedule';
 import { findParameterProblem } from './describeBrokenSchedules';

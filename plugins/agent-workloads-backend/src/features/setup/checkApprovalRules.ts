@@ -1,17 +1,19 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { WorkflowTemplate } from '../../core/domain/argo/types';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
 import {
-  assertCacheSynced,
-  type ClusterStore,
-  type Connection,
-  type CoreServices,
-  createTemplateLookup,
   describeUnmatchedRule,
-  getClusterTemplates,
-  listConnectedTemplates,
   outlineGates,
   outlineStart,
-  type WorkflowTemplate,
-} from '../../core';
+} from '../../core/domain/rules/approval/previewApprovalRules';
+import { assertCacheSynced } from '../../core/kube/Clusters';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import {
+  createTemplateLookup,
+  getClusterTemplates,
+  listConnectedTemplates,
+} from '../../core/kube/templates';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 
 const CONFIG_KEY = 'approvalRules in agentWorkloads.connectedNamespaces';
 const MAX_RUNS = 200;

@@ -1,5 +1,8 @@
 import { ENVIRONMENT_CONFIGMAP } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ApiServerFetch, SetupProblem } from '../../core';
+import type {
+  ApiServerFetch,
+  SetupProblem,
+} from '../../core/kube/ApiServerFetch';
 import { checkCrds } from './checkCrds';
 import { checkRbac, chooseNamespaces } from './checkRbac';
 

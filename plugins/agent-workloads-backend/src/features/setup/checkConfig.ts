@@ -1,10 +1,8 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  findQuorumWarning,
-  type ApprovalFloor,
-  type ApprovalsConfig,
-  type Person,
-} from '../../core';
+import type { Person } from '../../core/api/workloads/CallerResolver';
+import type { ApprovalsConfig } from '../../core/config/approvalsConfig';
+import { findQuorumWarning } from '../../core/domain/gate/quorumWarnings';
+import type { ApprovalFloor } from '../../core/domain/pipeline/floor';
 
 /** Without a key, the pages just don't offer the download. */
 export function checkSigning(hasKey: boolean): SetupLine {

@@ -1,5 +1,5 @@
 import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Connection } from '../../core';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
 import { aTemplate, InMemoryClusterStore } from '../../testUtils';
 import {
   aConnectedNamespace,

@@ -2,14 +2,12 @@ import {
   LABELS,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  type ApiServerFetch,
-  type ClusterStore,
-  computeConnectionTerms,
-  type Connection,
-  type CoreServices,
-  getErrorMessage,
-} from '../../core';
+import { computeConnectionTerms } from '../../core/api/inventory/toConnectedPipelineView';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
+import { getErrorMessage } from '../../core/domain/text';
+import type { ApiServerFetch } from '../../core/kube/ApiServerFetch';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { skippedCheck } from '../provisioning';
 import { checkCronWorkflows } from './checkCronWorkflows';
 import { checkLaunchers } from './checkLaunchers';

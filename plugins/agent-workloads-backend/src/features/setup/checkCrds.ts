@@ -1,7 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { resolvePackagePath } from '@backstage/backend-plugin-api';
 import { parse } from 'yaml';
-import type { ApiServerFetch, Schema, SetupProblem } from '../../core';
+import type {
+  ApiServerFetch,
+  Schema,
+  SetupProblem,
+} from '../../core/kube/ApiServerFetch';
 
 /** Returns the paths of all fields in a schema. */
 function listFieldPaths(schema: Schema | undefined, prefix = ''): string[] {

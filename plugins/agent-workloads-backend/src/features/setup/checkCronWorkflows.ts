@@ -1,5 +1,6 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ClusterStore, Connection } from '../../core';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { getConnectionRole } from './checkRbac';
 
 /** Everything else works without CronWorkflows, so an older role only gets a warning. */

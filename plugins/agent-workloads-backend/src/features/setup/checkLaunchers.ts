@@ -1,12 +1,12 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
 import {
-  type ClusterStore,
-  type Connection,
-  type CoreServices,
   isUserOrGroup,
-  listConnectedTemplates,
   listLaunchers,
-} from '../../core';
+} from '../../core/domain/pipeline/connected/launchers';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { listConnectedTemplates } from '../../core/kube/templates';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 
 const ADVICE =
   'Correct the catalog, or launchers in agentWorkloads.connectedNamespaces';

@@ -1,4 +1,4 @@
-import type { TemplateEntry } from '../../core';
+import type { TemplateEntry } from '../../core/domain/pipeline/connected/listedTemplates';
 import { aTemplate, InMemoryClusterStore } from '../../testUtils';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import { checkListedTemplates } from './checkListedTemplates';

@@ -1,21 +1,25 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { WorkflowTemplate } from '../../core/domain/argo/types';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
+import { findRiskyParameters } from '../../core/domain/pipeline/connected/findRiskyParameters';
 import {
-  assertCacheSynced,
-  checkConnectedTemplate,
-  type ClusterStore,
-  type Connection,
-  createTemplateLookup,
-  describeUnreadableTemplates,
-  findRiskyParameters,
   findTemplateEntries,
-  getErrorMessage,
-  listConnectedTemplates,
   listMatchingEntries,
+  type TemplateEntry,
+} from '../../core/domain/pipeline/connected/listedTemplates';
+import { checkConnectedTemplate } from '../../core/domain/pipeline/connected/preflightConnected';
+import {
   listSettableUndeclared,
   listTemplateParameters,
-  type TemplateEntry,
-  type WorkflowTemplate,
-} from '../../core';
+} from '../../core/domain/pipeline/connected/templateParameters';
+import { getErrorMessage } from '../../core/domain/text';
+import { assertCacheSynced } from '../../core/kube/Clusters';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import {
+  createTemplateLookup,
+  describeUnreadableTemplates,
+  listConnectedTemplates,
+} from '../../core/kube/templates';
 import { skippedCheck } from '../provisioning';
 import { formatSubjectFlag } from './checkRbac';
 

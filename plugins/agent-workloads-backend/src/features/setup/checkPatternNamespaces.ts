@@ -4,11 +4,9 @@ import {
   LABELS,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  type ClusterStore,
-  type PatternStatus,
-  readNamespaceOwner,
-} from '../../core';
+import { readNamespaceOwner } from '../../core/domain/pipeline/connected/patterns';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { PatternStatus } from '../../core/kube/patterns/PatternStatus';
 import { CREATING_LABEL } from '../provisioning';
 import { formatFinalizerRemoval } from './checkReadOnly';
 import { formatSubjectFlag, getConnectionRole } from './checkRbac';

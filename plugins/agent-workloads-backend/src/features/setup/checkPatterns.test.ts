@@ -3,7 +3,7 @@ import {
   ARCHIVE_FINALIZER,
   LABELS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { PatternStatus } from '../../core';
+import type { PatternStatus } from '../../core/kube/patterns/PatternStatus';
 import { InMemoryClusterStore } from '../../testUtils';
 import {
   aConnectedNamespace,

@@ -2,18 +2,18 @@ import {
   ANNOTATIONS,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
 import {
-  type ApiServerFetch,
-  type ClusterStore,
-  type Connection,
   type ConnectionPattern,
-  type CoreServices,
   formatLabel,
-  getErrorMessage,
-  getNamespaceState,
   NAMESPACE_PLACEHOLDER,
-  type PatternStatus,
-} from '../../core';
+} from '../../core/domain/pipeline/connected/patterns';
+import { getErrorMessage } from '../../core/domain/text';
+import type { ApiServerFetch } from '../../core/kube/ApiServerFetch';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { getNamespaceState } from '../../core/kube/getNamespaceState';
+import type { PatternStatus } from '../../core/kube/patterns/PatternStatus';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { skippedCheck } from '../provisioning';
 import { checkApprovalRules } from './checkApprovalRules';
 import { checkApprovers, checkArtifacts } from './checkConnectedNamespaces';

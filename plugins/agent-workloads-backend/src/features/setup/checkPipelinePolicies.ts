@@ -2,14 +2,12 @@ import {
   POLICIES_CONFIGMAP,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  assertCacheSynced,
-  getErrorMessage,
-  getPolicyFileNames,
-  listMissingPipelines,
-  type ClusterStore,
-  type CoreServices,
-} from '../../core';
+import { getErrorMessage } from '../../core/domain/text';
+import { assertCacheSynced } from '../../core/kube/Clusters';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { getPolicyFileNames } from '../../core/policy/findPolicy';
+import { listMissingPipelines } from '../../core/policy/OrphanedPolicies';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { checkPolicyDifferences } from './checkPolicyDifferences';
 
 /** Finds policies without a pipeline, which restrict nothing, and unreadable policies, which block every gate. */

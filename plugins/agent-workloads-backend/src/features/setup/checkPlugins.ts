@@ -3,7 +3,8 @@ import {
   PLUGIN_ID,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { describeFetchError, PLUGIN_SOURCES_KEY } from '../../core';
+import { PLUGIN_SOURCES_KEY } from '../../core/config/configValues';
+import { describeFetchError } from '../../core/domain/text';
 import { skippedCheck } from '../provisioning';
 import type { Usage } from './readUsage';
 

@@ -1,9 +1,7 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  listPoliciesByPipeline,
-  type ClusterStore,
-  type CoreServices,
-} from '../../core';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { listPoliciesByPipeline } from '../../core/policy/findPolicy';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 
 type PolicyUpgrade = CoreServices['policyUpgrade'];
 

@@ -1,5 +1,9 @@
 import { PORTAL_RIGHTS } from './rights.generated';
-import type { ApiServerFetch, Connection, SetupProblem } from '../../core';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
+import type {
+  ApiServerFetch,
+  SetupProblem,
+} from '../../core/kube/ApiServerFetch';
 
 const SYSTEM_NAMESPACE = 'agent-workloads-system';
 

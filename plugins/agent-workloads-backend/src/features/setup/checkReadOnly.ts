@@ -3,12 +3,10 @@ import {
   isFinalPhase,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  type ApiServerFetch,
-  type ClusterStore,
-  type Connection,
-  isExternalRun,
-} from '../../core';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
+import { isExternalRun } from '../../core/domain/workload/externalRun';
+import type { ApiServerFetch } from '../../core/kube/ApiServerFetch';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { listWorkflowWrites } from './checkRbac';
 
 const MAX_NAMES = 20;

@@ -2,7 +2,7 @@ import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import { stringifyEntityRef } from '@backstage/catalog-model';
 import type { CatalogService } from '@backstage/plugin-catalog-node';
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { getErrorMessage } from '../../core';
+import { getErrorMessage } from '../../core/domain/text';
 import { skippedCheck } from '../provisioning';
 
 const MAX_NAMED = 10;

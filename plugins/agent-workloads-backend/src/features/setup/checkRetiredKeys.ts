@@ -4,19 +4,16 @@ import {
   type AgentWorkload,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  covers,
-  createWorkloadSeals,
-  getErrorMessage,
-  listOwnedWorkflows,
-  needsRetiredKey,
-  resealSchedule,
-  toQueueKey,
-  toStopTarget,
-  type ClusterStore,
-  type CoreServices,
-  type Sealer,
-} from '../../core';
+import { getErrorMessage } from '../../core/domain/text';
+import { needsRetiredKey } from '../../core/domain/workload/seals/needsRetiredKey';
+import { resealSchedule } from '../../core/domain/workload/seals/schedule';
+import type { Sealer } from '../../core/domain/workload/seals/Sealer';
+import { createWorkloadSeals } from '../../core/domain/workload/seals/WorkloadSeals';
+import { covers, toStopTarget } from '../../core/domain/workload/storedStops';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { listOwnedWorkflows } from '../../core/reconciler/findRun';
+import { toQueueKey } from '../../core/reconciler/queueKeys';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { skippedCheck } from '../provisioning';
 
 const CHECK_TITLE =

@@ -1,9 +1,7 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  type ClusterStore,
-  type Connection,
-  listConnectedTemplates,
-} from '../../core';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { listConnectedTemplates } from '../../core/kube/templates';
 import { formatSubjectFlag } from './checkRbac';
 
 const ROLE = 'agent-workloads-portal-retry';

@@ -1,14 +1,14 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { getEffectiveSpec } from '../../core/domain/argo/effectiveSpec';
+import type { WorkflowTemplate } from '../../core/domain/argo/types';
+import { formatStepNames } from '../../core/domain/formatStepNames';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
+import { listStoppingGates } from '../../core/domain/run/suspend/listStoppingGates';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
 import {
-  type ClusterStore,
-  type Connection,
   createTemplateLookup,
-  formatStepNames,
-  getEffectiveSpec,
   listConnectedTemplates,
-  listStoppingGates,
-  type WorkflowTemplate,
-} from '../../core';
+} from '../../core/kube/templates';
 
 const MAX_RUNS = 100;
 const MAX_WARNINGS = 20;

@@ -1,5 +1,5 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { listSkippedRuns } from '../../core';
+import { listSkippedRuns } from '../../core/api/inventory/listSkippedRuns';
 
 /** Warns whoever may see a namespace that its list lacks runs. */
 export async function checkSkippedRuns(

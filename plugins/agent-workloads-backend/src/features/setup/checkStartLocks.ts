@@ -1,12 +1,14 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
 import {
-  type ClusterStore,
-  type Connection,
-  createTemplateLookup,
-  listConnectedTemplates,
   matchesNames,
   outlineStart,
-} from '../../core';
+} from '../../core/domain/rules/approval/previewApprovalRules';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import {
+  createTemplateLookup,
+  listConnectedTemplates,
+} from '../../core/kube/templates';
 
 /** Names the templates whose runs hold a lock while they wait at a start gate. */
 export async function checkStartLocks(context: {

@@ -5,18 +5,16 @@ import {
   type SetupReport,
   type SetupSection,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  getErrorMessage,
-  getNamespaceState,
-  KINDS,
-  listVisibleNamespaces,
-  type AllowedNamespaces,
-  type Cluster,
-  type ClusterObjects,
-  type ClusterStore,
-  type CoreServices,
-  type Person,
-} from '../../core';
+import { listVisibleNamespaces } from '../../core/api/inventory/cacheGaps';
+import type { AllowedNamespaces } from '../../core/api/permissions/NamespacePermissions';
+import type { Person } from '../../core/api/workloads/CallerResolver';
+import { getErrorMessage } from '../../core/domain/text';
+import type { ClusterObjects } from '../../core/kube/ClusterObjects';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { getNamespaceState } from '../../core/kube/getNamespaceState';
+import { KINDS } from '../../core/kube/kinds';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { Cluster } from '../../core/wiring/edges';
 import {
   checkEnvironment,
   checkOutdated,

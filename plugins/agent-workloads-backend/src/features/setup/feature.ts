@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { resolvePackagePath } from '@backstage/backend-plugin-api';
-import type { CoreServices, ExtensionRegistry } from '../../core';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { createSetupCheck } from './createSetupCheck';
 
 /** Reports what does not work, and how to fix it. */

@@ -1,5 +1,6 @@
 import { ENVIRONMENT_CONFIGMAP } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ClusterStore, CoreServices } from '../../core';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
 
 /** What an installation is used for. Setup asks only for what that needs. */
 export interface Usage {

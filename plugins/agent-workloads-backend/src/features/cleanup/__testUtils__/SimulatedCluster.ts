@@ -3,7 +3,8 @@ import {
   ANNOTATIONS,
   ARGO_API_VERSION,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { toKubeTimestamp, type Workflow } from '../../../core';
+import type { Workflow } from '../../../core/domain/argo/types';
+import { toKubeTimestamp } from '../../../core/domain/time';
 import { InMemoryArtifactStore } from '../../../core/wiring/__testUtils__/InMemoryArtifactStore';
 import {
   anEnvironment,

@@ -1,4 +1,4 @@
-import type { CronWorkflow } from '../../../core';
+import type { CronWorkflow } from '../../../core/domain/argo/cronWorkflow';
 
 export function aCronWorkflow(
   { name, namespace = 'demo' }: { name: string; namespace?: string },

@@ -1,8 +1,12 @@
 import type { DecisionRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { mockCredentials } from '@backstage/backend-test-utils';
 import request from 'supertest';
-import type { Connection, Workflow } from '../../../core';
-import type { ArgoNode, ArgoTask } from '../../../core/domain/argo/types';
+import type {
+  Workflow,
+  ArgoNode,
+  ArgoTask,
+} from '../../../core/domain/argo/types';
+import type { Connection } from '../../../core/domain/pipeline/connected/Connection';
 import { reconcile } from '../../../core/reconciler/reconcile';
 import { startApi } from '../../../core/wiring/__testUtils__/startApi';
 import { aConnectedNamespace } from '../../../testUtils/aConnectedNamespace';

@@ -1,4 +1,5 @@
-import { canonicalJson, sha256Hex, isRecord } from '../../../core';
+import { canonicalJson, sha256Hex } from '../../../core/domain/digest';
+import { isRecord } from '../../../core/domain/isRecord';
 import { getAmount, type DecidedAction } from './decidedActions';
 
 /** A value in the parameters of one kind of action. Nested objects are split up, and lists aren't. */

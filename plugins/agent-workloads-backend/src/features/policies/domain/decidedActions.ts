@@ -1,9 +1,7 @@
 import type { PolicyAction } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import {
-  getActionVerdict,
-  toLocalDay,
-  type GateEvaluation,
-} from '../../../core';
+import { getActionVerdict } from '../../../core/domain/rules/actionVerdicts';
+import { toLocalDay } from '../../../core/domain/rules/days';
+import type { GateEvaluation } from '../../../core/policy/GateEvaluationStore';
 
 /** An action that people decided. */
 export interface DecidedAction {

@@ -3,7 +3,7 @@ import type {
   PolicyReason,
   TeamFrame,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import type { RegoRule } from '../../../core';
+import type { RegoRule } from '../../../core/domain/rules/parseRegoRules';
 
 type Rule = PipelineRules['rules'][number];
 

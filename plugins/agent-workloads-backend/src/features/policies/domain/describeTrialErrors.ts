@@ -3,7 +3,7 @@ import {
   dedupeErrors,
   IGNORED_ERROR_CODE,
   STRICT_ERRORS_RULE,
-} from '../../../core';
+} from '../../../core/domain/rules/policyErrors';
 
 const MAX_ERRORS = 5;
 

@@ -3,7 +3,8 @@ import {
   type RuleChoices,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { TeamFrame } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import type { RuleOrigins, TeamRule } from '../../../core';
+import type { RuleOrigins } from '../../../core/domain/rules/origins';
+import type { TeamRule } from '../../../core/domain/rules/teamRule';
 import type { ActionKind } from './actionKind';
 import {
   groupCombinations,

@@ -1,10 +1,10 @@
 import type { PolicyDraft } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { computeDigest } from '../../../core/domain/digest';
 import {
-  computeDigest,
   splitPolicyLines,
   parseRegoRules,
   type RegoRule,
-} from '../../../core';
+} from '../../../core/domain/rules/parseRegoRules';
 
 /** A policy needs a decision. This one leaves everything to the platform's policy. */
 export const EMPTY_POLICY: PolicyDraft = {

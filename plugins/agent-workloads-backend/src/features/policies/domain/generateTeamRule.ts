@@ -2,13 +2,11 @@ import {
   formatMoney,
   type PolicyDraft,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  computeDigest,
-  isRecord,
-  TEAM_RULES_ENTRYPOINT,
-  truncate,
-  type TeamRuleLimits,
-} from '../../../core';
+import { computeDigest } from '../../../core/domain/digest';
+import { isRecord } from '../../../core/domain/isRecord';
+import type { TeamRuleLimits } from '../../../core/domain/rules/dailyLimits';
+import { TEAM_RULES_ENTRYPOINT } from '../../../core/domain/rules/teamRule';
+import { truncate } from '../../../core/domain/text';
 import { NUMBER_PATTERN, type ActionKind } from './actionKind';
 import {
   AMOUNT_PATHS,

@@ -1,12 +1,14 @@
 import {
   COMMENT_OR_STRING_PATTERN,
+  type RegoRule,
+} from '../../../core/domain/rules/parseRegoRules';
+import { TEAM_RULES_ENTRYPOINT } from '../../../core/domain/rules/teamRule';
+import {
   findUnknownFields,
   listUnknownObjectFields,
-  TEAM_RULES_ENTRYPOINT,
-  truncate,
-  type RegoRule,
   type UnknownField,
-} from '../../../core';
+} from '../../../core/domain/rules/unknownFields';
+import { truncate } from '../../../core/domain/text';
 import { splitRulesByUsage } from './ruleUsage';
 
 const MAX_WARNINGS = 20;

@@ -2,9 +2,9 @@ import {
   parseRegoRules,
   COMMENT_OR_STRING_PATTERN,
   type RegoRule,
-  STRICT_ERRORS_RULE,
-  TEAM_RULES_ENTRYPOINT,
-} from '../../../core';
+} from '../../../core/domain/rules/parseRegoRules';
+import { STRICT_ERRORS_RULE } from '../../../core/domain/rules/policyErrors';
+import { TEAM_RULES_ENTRYPOINT } from '../../../core/domain/rules/teamRule';
 
 /** The rules that the backend evaluates. */
 const ENTRY_POINTS = ['decision', STRICT_ERRORS_RULE, TEAM_RULES_ENTRYPOINT];

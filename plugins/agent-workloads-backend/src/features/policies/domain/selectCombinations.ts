@@ -1,5 +1,5 @@
 import type { RuleChoices } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { canonicalJson } from '../../../core';
+import { canonicalJson } from '../../../core/domain/digest';
 import type { ActionKind } from './actionKind';
 import type { Combination } from './combinations';
 import { getCommand, type Commands } from './commands';

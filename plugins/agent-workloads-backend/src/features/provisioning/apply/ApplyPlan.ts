@@ -2,7 +2,8 @@ import type {
   ManifestRequest,
   ObjectKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { KindInfo, PipelineEditor } from '../../../core';
+import type { PipelineEditor } from '../../../core/domain/pipeline/pipelineEditor';
+import type { KindInfo } from '../../../core/kube/kinds';
 import type { Manifest } from './manifests';
 import type { SecretPlan } from './secretValues';
 

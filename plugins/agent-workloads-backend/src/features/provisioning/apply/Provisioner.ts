@@ -7,13 +7,11 @@ import {
   type ObjectReadiness,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { LoggerService } from '@backstage/backend-plugin-api';
-import {
-  KINDS,
-  type Clock,
-  type KubeObject,
-  type ProvisioningConfig,
-  type Sealer,
-} from '../../../core';
+import type { ProvisioningConfig } from '../../../core/config/provisioningConfig';
+import type { Sealer } from '../../../core/domain/workload/seals/Sealer';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
+import { KINDS } from '../../../core/kube/kinds';
+import type { Clock } from '../../../core/runtime/Clock';
 import { applyObject } from './applyObject';
 import {
   assertSecretsStayGated,

@@ -1,10 +1,10 @@
-import {
-  KubeApiError,
-  type ClusterObjects,
-  type KindInfo,
-  type KubeObject,
-  type NewObject,
-} from '../../../core';
+import type {
+  ClusterObjects,
+  KubeObject,
+  NewObject,
+} from '../../../core/kube/ClusterObjects';
+import { KubeApiError } from '../../../core/kube/errors';
+import type { KindInfo } from '../../../core/kube/kinds';
 import { type FieldConflict, toKubeFailure } from './kubeFailures';
 
 interface ApplyOptions {

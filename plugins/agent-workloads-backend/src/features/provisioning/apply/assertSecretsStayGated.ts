@@ -5,12 +5,12 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   findAddedSecret,
-  KINDS,
-  readSafeSecrets,
-  type ClusterObjects,
-  type ClusterStore,
   type TemplateManifest,
-} from '../../../core';
+} from '../../../core/domain/pipeline/lint/findAddedSecret';
+import { readSafeSecrets } from '../../../core/domain/pipeline/lint/secretsBeforeGate';
+import type { ClusterObjects } from '../../../core/kube/ClusterObjects';
+import type { ClusterStore } from '../../../core/kube/ClusterStore';
+import { KINDS } from '../../../core/kube/kinds';
 import type { ApplyItem, ApplyPlan } from './ApplyPlan';
 import { getManifestNamespace } from './manifests';
 

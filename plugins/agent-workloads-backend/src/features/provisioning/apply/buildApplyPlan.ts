@@ -3,12 +3,9 @@ import type {
   ObjectKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError, NotAllowedError } from '@backstage/errors';
-import {
-  type ClusterObjects,
-  KINDS,
-  type KindInfo,
-  type ProvisioningConfig,
-} from '../../../core';
+import type { ProvisioningConfig } from '../../../core/config/provisioningConfig';
+import type { ClusterObjects } from '../../../core/kube/ClusterObjects';
+import { KINDS, type KindInfo } from '../../../core/kube/kinds';
 import { sortByApplyOrder } from './environmentKinds';
 import {
   type BackendUsers,

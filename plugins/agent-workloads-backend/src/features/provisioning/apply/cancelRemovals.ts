@@ -4,7 +4,8 @@ import {
   type ManifestOutcome,
   type ObjectKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { type ClusterObjects, KINDS, type KindInfo } from '../../../core';
+import type { ClusterObjects } from '../../../core/kube/ClusterObjects';
+import { KINDS, type KindInfo } from '../../../core/kube/kinds';
 import { toObjectKey } from './manifests';
 import { tryKubeCallAfterWrite } from './kubeFailures';
 import type { ApplyItem } from './ApplyPlan';

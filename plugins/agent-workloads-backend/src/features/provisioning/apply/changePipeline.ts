@@ -6,17 +6,21 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   findPipelineManager,
+  isPartOfEnvironment,
+  listPipelineEditors,
+} from '../../../core/domain/pipeline/findPipelineManager';
+import {
   HANDED_OVER_ANNOTATION,
   isHandedOver,
   isHandover,
+} from '../../../core/domain/pipeline/handover';
+import {
   isOnlyAuthor,
-  isPartOfEnvironment,
   isPipelineAuthor,
   listEditableManagers,
-  listPipelineEditors,
   mayEditPipeline,
-  type KubeObject,
-} from '../../../core';
+} from '../../../core/domain/pipeline/pipelineEditor';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
 import { applyObject } from './applyObject';
 import type { ApplyItem, ApplyPlan } from './ApplyPlan';
 import {

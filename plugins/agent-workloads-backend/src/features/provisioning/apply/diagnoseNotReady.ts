@@ -1,10 +1,10 @@
-import {
-  findPendingCause,
-  formatBlockedStep,
-  type KubeEvent,
-  type KubeObject,
-  type ObjectStatus,
-} from '../../../core';
+import { findPendingCause } from '../../../core/domain/argo/pods/findPendingCause';
+import { formatBlockedStep } from '../../../core/domain/argo/pods/findPodStartProblem';
+import type { KubeEvent } from '../../../core/domain/argo/pods/KubeEvent';
+import type {
+  KubeObject,
+  ObjectStatus,
+} from '../../../core/kube/ClusterObjects';
 import { findPodBlocker } from './findPodBlocker';
 
 /** The label selector of an object's pods. Undefined if it has none. */

@@ -1,4 +1,4 @@
-import { namespacedKind, KINDS } from '../../../core';
+import { namespacedKind, KINDS } from '../../../core/kube/kinds';
 import type { Manifest } from './manifests';
 
 /**

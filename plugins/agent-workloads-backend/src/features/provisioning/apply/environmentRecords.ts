@@ -5,12 +5,10 @@ import {
   SECRET_SOURCES,
   type ManifestOutcome,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  KINDS,
-  PLATFORM_MANAGER,
-  type ClusterObjects,
-  type Sealer,
-} from '../../../core';
+import { PLATFORM_MANAGER } from '../../../core/domain/fieldManagers';
+import type { Sealer } from '../../../core/domain/workload/seals/Sealer';
+import type { ClusterObjects } from '../../../core/kube/ClusterObjects';
+import { KINDS } from '../../../core/kube/kinds';
 import type { ApplyPlan } from './ApplyPlan';
 import type { FilledSecret } from './fillSecret';
 import { tryKubeCallAfterWrite } from './kubeFailures';

@@ -1,4 +1,4 @@
-import { PLATFORM_MANAGER } from '../../../core';
+import { PLATFORM_MANAGER } from '../../../core/domain/fieldManagers';
 import { aTemplate } from '../../../testUtils';
 import { describeManager } from './fieldManagers';
 

@@ -4,9 +4,11 @@ import {
   isGitOpsManager,
   isManualEditManager,
   LAST_APPLIED_ANNOTATION,
-  type KubeObject,
-  type ManagedFields,
-} from '../../../core';
+} from '../../../core/domain/fieldManagers';
+import type {
+  KubeObject,
+  ManagedFields,
+} from '../../../core/kube/ClusterObjects';
 import { REMOVAL_MANAGER } from './cancelRemovals';
 import { SECRETS_MANAGER } from './secretValues';
 

@@ -1,12 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import {
-  KubeApiError,
-  type ClusterObjects,
-  type KindInfo,
-  type KubeObject,
-  type NewObject,
-} from '../../../core';
+import type {
+  ClusterObjects,
+  KubeObject,
+  NewObject,
+} from '../../../core/kube/ClusterObjects';
+import { KubeApiError } from '../../../core/kube/errors';
+import type { KindInfo } from '../../../core/kube/kinds';
 import { getData, type Manifest } from './manifests';
 import {
   planSecretWrite,

@@ -1,9 +1,9 @@
+import { findPodStartProblem } from '../../../core/domain/argo/pods/findPodStartProblem';
 import {
-  findPodStartProblem,
   getLastEventTime,
   type KubeEvent,
-  type KubeObject,
-} from '../../../core';
+} from '../../../core/domain/argo/pods/KubeEvent';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
 import { findConditionWithStatus } from './findPodBlocker';
 
 /** Not an exceeded quota or an unreachable webhook, which can pass by themselves. */

@@ -3,7 +3,7 @@ import {
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { z } from 'zod';
-import type { KubeObject } from '../../../core';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
 import type { SecretKeys } from './findMissingSecrets';
 
 /** The name becomes part of a shell command. */

@@ -2,7 +2,8 @@ import {
   secretCommand,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { findSecretReferences, type KubeObject } from '../../../core';
+import { findSecretReferences } from '../../../core/domain/pipeline/lint/secrets';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
 
 /** The placeholders in the suggested commands, in case one was run without filling them in. */
 const PLACEHOLDERS: readonly unknown[] = [

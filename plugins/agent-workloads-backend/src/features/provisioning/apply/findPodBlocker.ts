@@ -1,11 +1,11 @@
 import type { BlockedStep } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  findPodStartProblem,
-  formatRawEvent,
-  type Condition,
-  type ContainerStatus,
-  type ObjectStatus,
-} from '../../../core';
+import { findPodStartProblem } from '../../../core/domain/argo/pods/findPodStartProblem';
+import { formatRawEvent } from '../../../core/domain/argo/pods/KubeEvent';
+import type {
+  Condition,
+  ContainerStatus,
+  ObjectStatus,
+} from '../../../core/kube/ClusterObjects';
 
 /** The condition of a type, if it has this value. */
 export function findConditionWithStatus(

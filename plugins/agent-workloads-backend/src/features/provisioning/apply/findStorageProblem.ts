@@ -1,5 +1,9 @@
 import { z } from 'zod';
-import { KINDS, type ClusterObjects, type KubeObject } from '../../../core';
+import type {
+  ClusterObjects,
+  KubeObject,
+} from '../../../core/kube/ClusterObjects';
+import { KINDS } from '../../../core/kube/kinds';
 import { tryKubeCall } from './kubeFailures';
 import type { Manifest } from './manifests';
 

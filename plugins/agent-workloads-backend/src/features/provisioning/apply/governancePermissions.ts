@@ -4,12 +4,12 @@ import {
   ANNOTATIONS,
   ENVIRONMENT_CONFIGMAP,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  type ClusterObjects,
-  type KubeObject,
-  loosensBudget,
-  KINDS,
-} from '../../../core';
+import { loosensBudget } from '../../../core/domain/pipeline/budget';
+import type {
+  ClusterObjects,
+  KubeObject,
+} from '../../../core/kube/ClusterObjects';
+import { KINDS } from '../../../core/kube/kinds';
 import { kubeCallOrThrow } from './kubeFailures';
 import { containsOnlyPipelines, hasSameContent } from './manifests';
 import { listGovernanceChanges } from './pipelineGovernance';

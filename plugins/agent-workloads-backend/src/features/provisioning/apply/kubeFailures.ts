@@ -1,10 +1,7 @@
 import { ServiceUnavailableError } from '@backstage/errors';
-import {
-  formatKubeApiError,
-  hasErrorName,
-  KubeApiError,
-  PLATFORM_MANAGER,
-} from '../../../core';
+import { PLATFORM_MANAGER } from '../../../core/domain/fieldManagers';
+import { formatKubeApiError, KubeApiError } from '../../../core/kube/errors';
+import { hasErrorName } from '../../../core/runtime/hasErrorName';
 
 /** A field that belongs to another field manager. */
 export interface FieldConflict {

@@ -6,7 +6,7 @@ import {
 } from './manifestRestrictions';
 import { sortByApplyOrder } from './environmentKinds';
 import type { Manifest } from './manifests';
-import { matchesGlob } from '../../../core';
+import { matchesGlob } from '../../../core/domain/matchesGlob';
 
 const LIMITS: ProvisioningAllowlist = {
   namespaces: ['team-*', 'lab'],

@@ -2,7 +2,8 @@ import {
   ANNOTATIONS,
   LABELS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { isRecord, matchesGlob } from '../../../core';
+import { isRecord } from '../../../core/domain/isRecord';
+import { matchesGlob } from '../../../core/domain/matchesGlob';
 import { ENVIRONMENT_KINDS } from './environmentKinds';
 import { NAMESPACE_NAME } from './objectNames';
 import type { Manifest, ManifestProblem } from './manifests';

@@ -3,7 +3,7 @@ import {
   ENVIRONMENT_CONFIGMAP,
   type ObjectKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { KubeObject } from '../../../core';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
 
 /** One object to apply. */
 export interface Manifest {

@@ -5,7 +5,8 @@ import {
   type ManualEdit,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { parse } from 'yaml';
-import { isManualEditManager, type KubeObject } from '../../../core';
+import { isManualEditManager } from '../../../core/domain/fieldManagers';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
 import type { ApplyPlan } from './ApplyPlan';
 import { isManualEditor, isOnlyAppliedBy } from './fieldManagers';
 import type { FieldConflict } from './kubeFailures';

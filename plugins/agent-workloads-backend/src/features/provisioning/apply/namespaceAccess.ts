@@ -1,11 +1,11 @@
 import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError } from '@backstage/errors';
-import {
-  type Clock,
-  type ClusterObjects,
-  type KubeObject,
-  KINDS,
-} from '../../../core';
+import type {
+  ClusterObjects,
+  KubeObject,
+} from '../../../core/kube/ClusterObjects';
+import { KINDS } from '../../../core/kube/kinds';
+import type { Clock } from '../../../core/runtime/Clock';
 import { getManifestNamespace } from './manifests';
 import { tryKubeCall } from './kubeFailures';
 import type { ApplyItem } from './ApplyPlan';

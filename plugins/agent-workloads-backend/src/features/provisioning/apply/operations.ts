@@ -14,17 +14,21 @@ import {
   type ObjectReadiness,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  assertNamespacesAllowed,
   authorizePipelineEditor,
-  type CallContext,
-  type CoreServices,
-  getClusterOrThrow,
-  hasClaim,
-  isRecord,
-  type NamespacePermission,
-  type NamespaceRef,
   toPipelineEditor,
-} from '../../../core';
+} from '../../../core/api/inventory/authorizePipelineEditor';
+import {
+  assertNamespacesAllowed,
+  type NamespacePermission,
+} from '../../../core/api/permissions/NamespacePermissions';
+import type { NamespaceRef } from '../../../core/api/permissions/namespaceResource';
+import { hasClaim } from '../../../core/api/workloads/hasClaim';
+import { isRecord } from '../../../core/domain/isRecord';
+import { getClusterOrThrow } from '../../../core/kube/Clusters';
+import type {
+  CallContext,
+  CoreServices,
+} from '../../../core/wiring/createCoreServices';
 import { containsOnlyPipelines } from './manifests';
 import { assertPipelinesUnrestricted } from './governancePermissions';
 import type { ManifestAuthor } from './ApplyPlan';

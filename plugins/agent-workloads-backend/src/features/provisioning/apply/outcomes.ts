@@ -2,7 +2,7 @@ import type {
   ManifestOutcome,
   ManifestResult,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { KubeObject } from '../../../core';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
 import { hasSameContent } from './manifests';
 import type { tryKubeCall } from './kubeFailures';
 import type { ApplyItem } from './ApplyPlan';

@@ -1,16 +1,16 @@
 import { isDeepStrictEqual } from 'node:util';
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { listTemplateTasks } from '../../../core/domain/argo/templates/calls';
+import { listTaskDependencies } from '../../../core/domain/argo/templates/depends';
+import { findReachable } from '../../../core/domain/findReachable';
+import { isRecord } from '../../../core/domain/isRecord';
+import { listStepsAfterGate } from '../../../core/domain/pipeline/lint/parts';
 import {
-  findReachable,
-  isRecord,
-  listStepsAfterGate,
-  listTaskDependencies,
-  listTemplateTasks,
   readPipeline,
   type Pipeline,
   type PipelineTask,
   type PipelineTemplate,
-} from '../../../core';
+} from '../../../core/domain/pipeline/lint/shape';
 
 /** Only people read these. Argo's `display-name` isn't among them, because policies know a step by that name. */
 const COSMETIC_ANNOTATIONS: readonly string[] = [

@@ -4,7 +4,8 @@ import {
   parsePlatformRecord,
   readEnvironmentValue,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { isRecord, type KubeObject } from '../../../core';
+import { isRecord } from '../../../core/domain/isRecord';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
 import type { ApplyPlan } from './ApplyPlan';
 import { readSecretDigests } from './secretDigests';
 import { getData, type Manifest } from './manifests';

@@ -1,10 +1,9 @@
 import type { ManifestOutcome } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  type ClusterObjects,
-  type KubeObject,
-  KINDS,
-  type KindInfo,
-} from '../../../core';
+import type {
+  ClusterObjects,
+  KubeObject,
+} from '../../../core/kube/ClusterObjects';
+import { KINDS, type KindInfo } from '../../../core/kube/kinds';
 import { assertRemovable } from './governancePermissions';
 import { CONTENT_KINDS } from './environmentKinds';
 import { hasOtherWriters } from './fieldManagers';

@@ -1,4 +1,4 @@
-import { isRecord } from '../../../core';
+import { isRecord } from '../../../core/domain/isRecord';
 import { NAMESPACE_NAME, OBJECT_NAME } from './objectNames';
 import {
   getObjectIdentity,

@@ -2,7 +2,9 @@ import type {
   ObjectKey,
   ObjectReadiness,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { KINDS, type Clock, type KubeObject } from '../../../core';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
+import { KINDS } from '../../../core/kube/kinds';
+import type { Clock } from '../../../core/runtime/Clock';
 import { resolveObjectKinds, type ValidationContext } from './buildApplyPlan';
 import { diagnoseNotReady, getPodSelector } from './diagnoseNotReady';
 import { findAdmissionRefusal } from './findAdmissionRefusal';

@@ -1,5 +1,6 @@
 import type { ObjectReadiness } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { formatBlockedStep, type KubeObject } from '../../../core';
+import { formatBlockedStep } from '../../../core/domain/argo/pods/findPodStartProblem';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
 import { findConditionWithStatus, findPodBlocker } from './findPodBlocker';
 
 /** Whether an object is ready, by the rules of its kind. */

@@ -4,7 +4,8 @@ import {
   type ObjectMeta,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { z } from 'zod';
-import type { ProvisioningConfig, Sealer } from '../../../core';
+import type { ProvisioningConfig } from '../../../core/config/provisioningConfig';
+import type { Sealer } from '../../../core/domain/workload/seals/Sealer';
 import { getNamespaceSecrets } from './secretValues';
 
 const digestsSchema = z.record(

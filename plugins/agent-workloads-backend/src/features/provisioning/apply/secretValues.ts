@@ -2,11 +2,9 @@ import {
   ANNOTATIONS,
   SECRET_SOURCES,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  matchesGlob,
-  type ProvisioningConfig,
-  splitCommaList,
-} from '../../../core';
+import type { ProvisioningConfig } from '../../../core/config/provisioningConfig';
+import { matchesGlob } from '../../../core/domain/matchesGlob';
+import { splitCommaList } from '../../../core/domain/text';
 import type { Manifest, ManifestProblem } from './manifests';
 
 /** The source of a Secret's values, by key. */

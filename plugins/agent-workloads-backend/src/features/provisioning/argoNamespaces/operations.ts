@@ -14,17 +14,15 @@ import {
   completePlatformValues,
   LABELS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  type CallContext,
-  type Clock,
-  type ClusterObjects,
-  type ClusterStore,
-  getClusterOrThrow,
-  getNamespaceState,
-  getSharedValues,
-  KubeApiError,
-  readNamespaceOwner,
-} from '../../../core';
+import { getSharedValues } from '../../../core/config/provisioningConfig';
+import { readNamespaceOwner } from '../../../core/domain/pipeline/connected/patterns';
+import type { ClusterObjects } from '../../../core/kube/ClusterObjects';
+import { getClusterOrThrow } from '../../../core/kube/Clusters';
+import type { ClusterStore } from '../../../core/kube/ClusterStore';
+import { KubeApiError } from '../../../core/kube/errors';
+import { getNamespaceState } from '../../../core/kube/getNamespaceState';
+import type { Clock } from '../../../core/runtime/Clock';
+import type { CallContext } from '../../../core/wiring/createCoreServices';
 import {
   type ArgoNamespaceValues,
   buildArgoNamespace,

@@ -1,11 +1,8 @@
 import { ServiceUnavailableError } from '@backstage/errors';
-import {
-  type Clock,
-  type ClusterObjects,
-  KINDS,
-  namespacedKind,
-  PLATFORM_MANAGER,
-} from '../../../core';
+import { PLATFORM_MANAGER } from '../../../core/domain/fieldManagers';
+import type { ClusterObjects } from '../../../core/kube/ClusterObjects';
+import { KINDS, namespacedKind } from '../../../core/kube/kinds';
+import type { Clock } from '../../../core/runtime/Clock';
 import { waitForPermissions } from '../apply/namespaceAccess';
 import {
   type ArgoNamespaceObject,

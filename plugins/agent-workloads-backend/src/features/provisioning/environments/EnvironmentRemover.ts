@@ -9,7 +9,8 @@ import {
   type ObjectKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError, NotAllowedError } from '@backstage/errors';
-import { KINDS, type KindInfo, type KubeObject } from '../../../core';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
+import { KINDS, type KindInfo } from '../../../core/kube/kinds';
 import { CONTENT_KINDS } from '../apply/environmentKinds';
 import { describeManager } from '../apply/fieldManagers';
 import {

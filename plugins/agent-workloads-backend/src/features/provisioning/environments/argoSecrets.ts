@@ -1,5 +1,6 @@
 import { parseDocument } from 'yaml';
-import { findSecretReferences, OBJECT_STORE_SECRET } from '../../../core';
+import { findSecretReferences } from '../../../core/domain/pipeline/lint/secrets';
+import { OBJECT_STORE_SECRET } from '../../../core/kube/parseObjectStoreSecret';
 
 /** The ConfigMap that says where Argo stores the logs and files of an environment. */
 export const ARGO_CONFIGMAP = 'artifact-repositories';

@@ -11,7 +11,9 @@ import {
   type TemplateForm,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { JsonObject } from '@backstage/types';
-import { canonicalJson, type KubeObject, listSecretUses } from '../../../core';
+import { canonicalJson } from '../../../core/domain/digest';
+import { listSecretUses } from '../../../core/domain/pipeline/lint/listSecretUses';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
 import {
   extractEnvironmentValues,
   type ExtractedValues,

@@ -4,11 +4,9 @@ import {
   secretCommand,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  matchesGlob,
-  type KubeObject,
-  type ProvisioningConfig,
-} from '../../../core';
+import type { ProvisioningConfig } from '../../../core/config/provisioningConfig';
+import { matchesGlob } from '../../../core/domain/matchesGlob';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
 import { getNamespaceSecrets } from '../apply/secretValues';
 
 const STALE = "doesn't match the config";

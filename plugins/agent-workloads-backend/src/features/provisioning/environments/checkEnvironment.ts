@@ -3,21 +3,23 @@ import {
   LABELS,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ProvisioningConfig } from '../../../core/config/provisioningConfig';
+import type { WorkflowTemplate } from '../../../core/domain/argo/types';
+import { findLocalS3Service } from '../../../core/domain/pipeline/findLocalS3Service';
+import { listStepRequirements } from '../../../core/domain/pipeline/lint/listStepRequirements';
+import { getErrorMessage } from '../../../core/domain/text';
+import type {
+  ClusterObjects,
+  KubeObject,
+} from '../../../core/kube/ClusterObjects';
+import { assertCacheSynced } from '../../../core/kube/Clusters';
+import type { ClusterStore } from '../../../core/kube/ClusterStore';
+import { KubeApiError } from '../../../core/kube/errors';
+import { KINDS } from '../../../core/kube/kinds';
 import {
-  assertCacheSynced,
   createTemplateLookup,
   findEnvironment,
-  findLocalS3Service,
-  getErrorMessage,
-  KINDS,
-  KubeApiError,
-  listStepRequirements,
-  type ClusterObjects,
-  type ClusterStore,
-  type KubeObject,
-  type ProvisioningConfig,
-  type WorkflowTemplate,
-} from '../../../core';
+} from '../../../core/kube/templates';
 import { ARGO_CONFIGMAP, listArgoSecretKeys } from './argoSecrets';
 import { checkConfigSecrets } from './checkConfigSecrets';
 import { findRenewalObstacle } from '../apply/planSecretWrite';

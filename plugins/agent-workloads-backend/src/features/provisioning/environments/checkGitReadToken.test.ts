@@ -1,4 +1,4 @@
-import { findSecretReferences } from '../../../core';
+import { findSecretReferences } from '../../../core/domain/pipeline/lint/secrets';
 import { checkGitReadToken } from './checkGitReadToken';
 
 const READ = 'agent-workloads-git-read';

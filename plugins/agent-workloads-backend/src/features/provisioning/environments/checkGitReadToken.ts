@@ -2,7 +2,7 @@ import {
   secretCommand,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { StepRequirements } from '../../../core';
+import type { StepRequirements } from '../../../core/domain/pipeline/lint/listStepRequirements';
 import type { SecretKeys } from '../apply/findMissingSecrets';
 
 const READ_SECRET = 'agent-workloads-git-read';

@@ -3,12 +3,10 @@ import {
   ENVIRONMENT_IMAGES,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  findSecretReferences,
-  MASTER_KEY_SECRET,
-  type KubeObject,
-  type ConfigMap,
-} from '../../../core';
+import { findSecretReferences } from '../../../core/domain/pipeline/lint/secrets';
+import { MASTER_KEY_SECRET } from '../../../core/domain/pipeline/masterKey';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
+import type { ConfigMap } from '../../../core/kube/storedObjects';
 import { skippedCheck } from './environmentChecks';
 import { compareWithShipped } from './litellmImage';
 

@@ -1,5 +1,6 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ClusterStore, CoreServices } from '../../../core';
+import type { ClusterStore } from '../../../core/kube/ClusterStore';
+import type { CoreServices } from '../../../core/wiring/createCoreServices';
 import { listStaleSecrets, readSecretDigests } from '../apply/secretDigests';
 import { findOutdated } from './findOutdated';
 

@@ -1,14 +1,13 @@
 import { ENVIRONMENT_CONFIGMAP } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  findLocalS3Service,
-  isRecord,
-  KINDS,
-  namespacedKind,
-  type ClusterObjects,
-  type ClusterStore,
-  type ConfigMap,
-  type KubeObject,
-} from '../../../core';
+import { isRecord } from '../../../core/domain/isRecord';
+import { findLocalS3Service } from '../../../core/domain/pipeline/findLocalS3Service';
+import type {
+  ClusterObjects,
+  KubeObject,
+} from '../../../core/kube/ClusterObjects';
+import type { ClusterStore } from '../../../core/kube/ClusterStore';
+import { KINDS, namespacedKind } from '../../../core/kube/kinds';
+import type { ConfigMap } from '../../../core/kube/storedObjects';
 
 export const UNKNOWN_DATA_LOSS =
   "Couldn't check where its data is stored. Files and databases in its namespace are deleted with it.";

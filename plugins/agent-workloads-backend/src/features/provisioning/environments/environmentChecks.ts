@@ -3,11 +3,9 @@ import {
   readQuantity,
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  type StepRequirements,
-  type KubeObject,
-  OBJECT_STORE_SECRET,
-} from '../../../core';
+import type { StepRequirements } from '../../../core/domain/pipeline/lint/listStepRequirements';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
+import { OBJECT_STORE_SECRET } from '../../../core/kube/parseObjectStoreSecret';
 import { ARGO_CONFIGMAP } from './argoSecrets';
 import { checkGitReadToken } from './checkGitReadToken';
 import { findMissingPullSecrets } from '../apply/findMissingPullSecrets';

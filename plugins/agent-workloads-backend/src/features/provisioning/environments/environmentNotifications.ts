@@ -1,16 +1,14 @@
 import { hasRunEnded } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ServiceUnavailableError, stringifyError } from '@backstage/errors';
-import {
-  computeStanding,
-  findEnvironment,
-  getClusterOrThrow,
-  toEnvironmentView,
-  truncate,
-  type ClusterStore,
-  type CoreServices,
-  type NamespaceRef,
-  type WorkloadResource,
-} from '../../../core';
+import { toEnvironmentView } from '../../../core/api/inventory/Environments';
+import type { NamespaceRef } from '../../../core/api/permissions/namespaceResource';
+import type { WorkloadResource } from '../../../core/api/permissions/resource';
+import { truncate } from '../../../core/domain/text';
+import { computeStanding } from '../../../core/domain/workload/standing';
+import { getClusterOrThrow } from '../../../core/kube/Clusters';
+import type { ClusterStore } from '../../../core/kube/ClusterStore';
+import { findEnvironment } from '../../../core/kube/templates';
+import type { CoreServices } from '../../../core/wiring/createCoreServices';
 import { toLiveSchedule } from '../../schedules';
 import {
   MAX_NOTIFICATION_RECIPIENTS,

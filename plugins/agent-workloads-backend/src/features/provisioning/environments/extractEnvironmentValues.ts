@@ -5,7 +5,8 @@ import {
   type EnvironmentValues,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { parse } from 'yaml';
-import { readBudget, isRecord } from '../../../core';
+import { isRecord } from '../../../core/domain/isRecord';
+import { readBudget } from '../../../core/domain/pipeline/budget';
 import { ARGO_CONFIGMAP, listArgoSecretKeys } from './argoSecrets';
 import { extractNetworkValues } from './extractNetworkValues';
 import type { Manifest } from '../apply/manifests';

@@ -1,9 +1,9 @@
 import { type ManualEdit } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  PLATFORM_MANAGER,
-  type ClusterObjects,
-  type KubeObject,
-} from '../../../core';
+import { PLATFORM_MANAGER } from '../../../core/domain/fieldManagers';
+import type {
+  ClusterObjects,
+  KubeObject,
+} from '../../../core/kube/ClusterObjects';
 import { CONTENT_KINDS } from '../apply/environmentKinds';
 import {
   hasOtherWriters,

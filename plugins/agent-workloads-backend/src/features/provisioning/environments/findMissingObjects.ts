@@ -1,4 +1,4 @@
-import type { KubeObject } from '../../../core';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
 
 /**
  * Objects that every version of the template creates, and the effect if one is missing. No run would report the cause.

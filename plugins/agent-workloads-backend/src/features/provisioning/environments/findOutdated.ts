@@ -8,11 +8,9 @@ import {
   type ObjectMeta,
   type OutdatedReason,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  getSharedValues,
-  type ClusterStore,
-  type CoreServices,
-} from '../../../core';
+import { getSharedValues } from '../../../core/config/provisioningConfig';
+import type { ClusterStore } from '../../../core/kube/ClusterStore';
+import type { CoreServices } from '../../../core/wiring/createCoreServices';
 import { getData } from '../apply/manifests';
 import { listStaleSecrets, readSecretDigests } from '../apply/secretDigests';
 import { findOutdatedPipeline } from '../pipelines/findOutdatedPipeline';

@@ -1,4 +1,4 @@
-import { isRecord } from '../../../core';
+import { isRecord } from '../../../core/domain/isRecord';
 
 /** A value of the platform as people read it, e.g. `pool=batch, zone=a`. Empty if it is unset. */
 export function formatValue(value: unknown): string {

@@ -10,17 +10,17 @@ import {
   type TemplateForm,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { NotFoundError } from '@backstage/errors';
-import {
-  computeStanding,
-  findEnvironment,
-  getClusterOrThrow,
-  toEnvironmentView,
-  type CallContext,
-  type ClusterObjects,
-  type ClusterStore,
-  type KubeObject,
-  type NamespaceRef,
-} from '../../../core';
+import { toEnvironmentView } from '../../../core/api/inventory/Environments';
+import type { NamespaceRef } from '../../../core/api/permissions/namespaceResource';
+import { computeStanding } from '../../../core/domain/workload/standing';
+import type {
+  ClusterObjects,
+  KubeObject,
+} from '../../../core/kube/ClusterObjects';
+import { getClusterOrThrow } from '../../../core/kube/Clusters';
+import type { ClusterStore } from '../../../core/kube/ClusterStore';
+import { findEnvironment } from '../../../core/kube/templates';
+import type { CallContext } from '../../../core/wiring/createCoreServices';
 import { checkEnvironment } from './checkEnvironment';
 import { buildEnvironmentForm } from './buildEnvironmentForm';
 import { findManualEdits } from './findManualEdits';

@@ -1,5 +1,6 @@
 import { getEnvironmentFolder } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { NamespaceRef, ProvisioningConfig } from '../../../core';
+import type { NamespaceRef } from '../../../core/api/permissions/namespaceResource';
+import type { ProvisioningConfig } from '../../../core/config/provisioningConfig';
 
 export const findRepository = (
   { sharedServices }: ProvisioningConfig,

@@ -5,7 +5,7 @@ import {
   type OutdatedReason,
   type TemplateForm,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { KubeObject } from '../../../core';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
 import { describeManager } from '../apply/fieldManagers';
 import { isEnvironmentConfigMap } from '../apply/manifests';
 

@@ -4,11 +4,9 @@ import {
   type EnvironmentRemoval,
   type RequestResult,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  type CallContext,
-  getClusterOrThrow,
-  type NamespaceRef,
-} from '../../../core';
+import type { NamespaceRef } from '../../../core/api/permissions/namespaceResource';
+import { getClusterOrThrow } from '../../../core/kube/Clusters';
+import type { CallContext } from '../../../core/wiring/createCoreServices';
 import { kubeCallOrThrow } from '../apply/kubeFailures';
 import { toObjectKey } from '../apply/manifests';
 import { getProvisioning } from '../createProvisioning';

@@ -3,12 +3,12 @@ import type {
   RequestResult,
   SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  type ClusterObjects,
-  KINDS,
-  type KubeObject,
-  PLATFORM_MANAGER,
-} from '../../../core';
+import { PLATFORM_MANAGER } from '../../../core/domain/fieldManagers';
+import type {
+  ClusterObjects,
+  KubeObject,
+} from '../../../core/kube/ClusterObjects';
+import { KINDS } from '../../../core/kube/kinds';
 import { skippedCheck } from './environmentChecks';
 import { computeReadiness } from '../apply/readiness';
 import {

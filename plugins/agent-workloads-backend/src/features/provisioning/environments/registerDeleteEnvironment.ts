@@ -1,4 +1,5 @@
-import { withAuditEvent, type CoreServices } from '../../../core';
+import { withAuditEvent } from '../../../core/runtime/audited';
+import type { CoreServices } from '../../../core/wiring/createCoreServices';
 import { removeEnvironment } from './operations';
 
 export function registerDeleteEnvironment(services: CoreServices): void {

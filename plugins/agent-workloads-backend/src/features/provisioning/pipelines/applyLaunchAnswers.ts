@@ -1,7 +1,10 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError } from '@backstage/errors';
 import { z } from 'zod';
-import type { ArgoParameter, WorkflowTemplate } from '../../../core';
+import type {
+  ArgoParameter,
+  WorkflowTemplate,
+} from '../../../core/domain/argo/types';
 
 /** Everything is optional, because the user may still be typing. */
 const questionSchema = z

@@ -7,23 +7,27 @@ import {
   type TemplateForm,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { z } from 'zod';
+import { readParameterTypes } from '../../../core/api/inventory/readParameterTypes';
+import { isExecutorPatch } from '../../../core/domain/argo/pods/executorPatch';
+import type {
+  ArgoParameter,
+  ArgoTemplate,
+  WorkflowTemplate,
+} from '../../../core/domain/argo/types';
+import { canonicalJson } from '../../../core/domain/digest';
+import { readBudget } from '../../../core/domain/pipeline/budget';
 import {
-  type ArgoParameter,
-  type ArgoTemplate,
-  canonicalJson,
   findPipelineManager,
-  isExecutorPatch,
-  type KubeObject,
-  HANDED_OVER_ANNOTATION,
-  listEditableManagers,
   listPipelineManagers,
+} from '../../../core/domain/pipeline/findPipelineManager';
+import { readPipelineApproval } from '../../../core/domain/pipeline/floor';
+import { HANDED_OVER_ANNOTATION } from '../../../core/domain/pipeline/handover';
+import {
+  listEditableManagers,
   type PipelineEditor,
-  readBudget,
-  readParameterTypes,
-  readPipelineApproval,
-  splitCommaList,
-  type WorkflowTemplate,
-} from '../../../core';
+} from '../../../core/domain/pipeline/pipelineEditor';
+import { splitCommaList } from '../../../core/domain/text';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
 import { describeFormRestrictions } from './describeFormRestrictions';
 import { formatFieldManager } from '../apply/kubeFailures';
 import { omitManualAdditions } from './omitManualAdditions';

@@ -1,12 +1,12 @@
 import type { TemplateForm } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { readBudget } from '../../../core/domain/pipeline/budget';
+import { findPipelineManager } from '../../../core/domain/pipeline/findPipelineManager';
 import {
-  findPipelineManager,
-  type KubeObject,
   isOnlyAuthor,
   mayEditPipeline,
   type PipelineEditor,
-  readBudget,
-} from '../../../core';
+} from '../../../core/domain/pipeline/pipelineEditor';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
 
 /** What `changePipeline` would refuse, so that the form can say so before the user applies it. */
 export function describeFormRestrictions(

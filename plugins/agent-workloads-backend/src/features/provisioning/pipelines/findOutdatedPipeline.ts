@@ -5,7 +5,8 @@ import {
   fillPlaceholders,
   type OutdatedReason,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { canonicalJson, type WorkflowTemplate } from '../../../core';
+import type { WorkflowTemplate } from '../../../core/domain/argo/types';
+import { canonicalJson } from '../../../core/domain/digest';
 import { formatValue } from '../environments/formatValue';
 import type { SharedValues } from '../environments/separatePlatformValues';
 import { splitPipelineSpec } from './buildPipelineForm';

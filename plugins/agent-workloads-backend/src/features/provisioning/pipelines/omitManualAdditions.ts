@@ -1,9 +1,7 @@
-import {
-  isRecord,
-  listPipelineEditors,
-  type KubeObject,
-  type WorkflowTemplate,
-} from '../../../core';
+import type { WorkflowTemplate } from '../../../core/domain/argo/types';
+import { isRecord } from '../../../core/domain/isRecord';
+import { listPipelineEditors } from '../../../core/domain/pipeline/findPipelineManager';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
 
 /** The fields of the spec that `templates/new-pipeline` writes, besides those of the platform. */
 const WRITTEN_FIELDS = [

@@ -1,5 +1,7 @@
 import { z } from 'zod';
-import { canonicalJson, isRecord, type WorkflowTemplate } from '../../../core';
+import type { WorkflowTemplate } from '../../../core/domain/argo/types';
+import { canonicalJson } from '../../../core/domain/digest';
+import { isRecord } from '../../../core/domain/isRecord';
 
 /** Where `templates/new-pipeline` records what it took from the platform's values, which may have changed since. */
 const PLATFORM_FIELDS = 'agent-workloads.io/platform-fields';

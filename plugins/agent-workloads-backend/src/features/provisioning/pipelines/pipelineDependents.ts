@@ -3,15 +3,15 @@ import {
   type AgentWorkload,
   type AgentWorkloadSchedule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { isRecord } from '../../../core/domain/isRecord';
 import {
   type Budget,
-  type ClusterStore,
   combineBudgets,
-  computeStanding,
-  type CoreServices,
-  isRecord,
-  type ObjectRef,
-} from '../../../core';
+} from '../../../core/domain/pipeline/budget';
+import { computeStanding } from '../../../core/domain/workload/standing';
+import type { ClusterStore } from '../../../core/kube/ClusterStore';
+import type { ObjectRef } from '../../../core/kube/storedObjects';
+import type { CoreServices } from '../../../core/wiring/createCoreServices';
 import { summarizeWorkloadTemplate } from '../../schedules';
 
 /** Includes suspended ones. */

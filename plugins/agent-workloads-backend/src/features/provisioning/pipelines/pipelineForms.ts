@@ -1,17 +1,17 @@
 import { NotFoundError } from '@backstage/errors';
 import type { Router } from 'express';
 import { agentWorkloadPipelineApplyPermission } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { assertNotConnected } from '../../../core/api/inventory/assertNotConnected';
 import {
-  assertNamespacesAllowed,
-  assertNotConnected,
   authorizePipelineEditor,
-  type CoreServices,
-  getClusterOrThrow,
-  getSharedValues,
-  parseObjectRefParams,
-  type RouteHelpers,
   toPipelineEditor,
-} from '../../../core';
+} from '../../../core/api/inventory/authorizePipelineEditor';
+import { assertNamespacesAllowed } from '../../../core/api/permissions/NamespacePermissions';
+import type { RouteHelpers } from '../../../core/api/rest/handlers';
+import { parseObjectRefParams } from '../../../core/api/rest/requestParams';
+import { getSharedValues } from '../../../core/config/provisioningConfig';
+import { getClusterOrThrow } from '../../../core/kube/Clusters';
+import type { CoreServices } from '../../../core/wiring/createCoreServices';
 import { findRepository } from '../environments/gitRepository';
 import { buildPipelineForm } from './buildPipelineForm';
 import {

@@ -6,15 +6,15 @@ import {
   type PipelineRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { NotFoundError } from '@backstage/errors';
-import {
-  type ArgoParameter,
-  assertNotConnected,
-  type CallContext,
-  type ClusterStore,
-  getClusterOrThrow,
-  readPipelineApproval,
-  type WorkflowTemplate,
-} from '../../../core';
+import { assertNotConnected } from '../../../core/api/inventory/assertNotConnected';
+import type {
+  ArgoParameter,
+  WorkflowTemplate,
+} from '../../../core/domain/argo/types';
+import { readPipelineApproval } from '../../../core/domain/pipeline/floor';
+import { getClusterOrThrow } from '../../../core/kube/Clusters';
+import type { ClusterStore } from '../../../core/kube/ClusterStore';
+import type { CallContext } from '../../../core/wiring/createCoreServices';
 import {
   findParameterProblem,
   listScheduleDifferences,

@@ -4,12 +4,10 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
-import {
-  findRuleOrigin,
-  PLATFORM_MANAGER,
-  readBudget,
-  RegoEngine,
-} from '../../../core';
+import { PLATFORM_MANAGER } from '../../../core/domain/fieldManagers';
+import { readBudget } from '../../../core/domain/pipeline/budget';
+import { findRuleOrigin } from '../../../core/domain/rules/origins';
+import { RegoEngine } from '../../../core/policy/RegoEngine';
 import { putLaunched } from '../../../core/wiring/__testUtils__/putWorkloads';
 import { startApi } from '../../../core/wiring/__testUtils__/startApi';
 import { aTemplate } from '../../../testUtils';

@@ -9,16 +9,16 @@ import {
   NotAllowedError,
   ServiceUnavailableError,
 } from '@backstage/errors';
+import { assertInteractive } from '../../../core/api/workloads/CallerResolver';
 import {
-  assertInteractive,
-  type CallContext,
-  type ClusterStore,
   findPipelineManager,
-  getClusterOrThrow,
   isPartOfEnvironment,
-  KINDS,
-  type KubeObject,
-} from '../../../core';
+} from '../../../core/domain/pipeline/findPipelineManager';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
+import { getClusterOrThrow } from '../../../core/kube/Clusters';
+import type { ClusterStore } from '../../../core/kube/ClusterStore';
+import { KINDS } from '../../../core/kube/kinds';
+import type { CallContext } from '../../../core/wiring/createCoreServices';
 import { BatchStore } from '../../batches';
 import { deleteTeamRules } from '../../policies';
 import { kubeCallOrThrow } from '../apply/kubeFailures';

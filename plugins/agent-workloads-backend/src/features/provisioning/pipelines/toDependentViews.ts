@@ -5,13 +5,11 @@ import {
   type PipelineRemoval,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ServiceUnavailableError } from '@backstage/errors';
-import {
-  type AllowedWorkloads,
-  assertCacheSynced,
-  type CallContext,
-  type ClusterStore,
-  type WorkloadResource,
-} from '../../../core';
+import type { WorkloadResource } from '../../../core/api/permissions/resource';
+import type { AllowedWorkloads } from '../../../core/api/permissions/WorkloadPermissions';
+import { assertCacheSynced } from '../../../core/kube/Clusters';
+import type { ClusterStore } from '../../../core/kube/ClusterStore';
+import type { CallContext } from '../../../core/wiring/createCoreServices';
 import { summarizeWorkloadTemplate, toLiveSchedule } from '../../schedules';
 
 const MAX_LISTED_DEPENDENTS = 50;

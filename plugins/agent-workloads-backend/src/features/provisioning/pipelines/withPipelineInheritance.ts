@@ -1,15 +1,17 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   combineBudgets,
-  KINDS,
   readBudget,
   type Budget,
-  type ClusterObjects,
-  type ClusterStore,
-  type CoreServices,
-  type NewObject,
-  type PipelineId,
-} from '../../../core';
+} from '../../../core/domain/pipeline/budget';
+import type { PipelineId } from '../../../core/domain/rules/autoApprovalUsage';
+import type {
+  ClusterObjects,
+  NewObject,
+} from '../../../core/kube/ClusterObjects';
+import type { ClusterStore } from '../../../core/kube/ClusterStore';
+import { KINDS } from '../../../core/kube/kinds';
+import type { CoreServices } from '../../../core/wiring/createCoreServices';
 import { revokeAutoApprovals } from '../../policies';
 
 type AnnotatedObject = NewObject & {

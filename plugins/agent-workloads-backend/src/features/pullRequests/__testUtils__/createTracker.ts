@@ -1,7 +1,8 @@
 import type { PullRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConfigReader } from '@backstage/config';
 import { ScmIntegrations } from '@backstage/integration';
-import type { AttemptRecord, CoreServices } from '../../../core';
+import type { AttemptRecord } from '../../../core/storage/history/records';
+import type { CoreServices } from '../../../core/wiring/createCoreServices';
 import { FakeClock } from '../../../testUtils/FakeClock';
 import { openTestDatabase } from '../../../testUtils/openTestDatabase';
 import { GitServers } from '../GitServers';

@@ -3,7 +3,8 @@ import { createServer, type IncomingMessage } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { ConfigReader } from '@backstage/config';
 import { ScmIntegrations } from '@backstage/integration';
-import { sha256Hex, type Clock } from '../../../core';
+import { sha256Hex } from '../../../core/domain/digest';
+import type { Clock } from '../../../core/runtime/Clock';
 import { GitServers } from '../GitServers';
 
 export const OPEN = {

@@ -1,5 +1,6 @@
-import type { ArgoNode, Workflow } from '../../../core';
 import type {
+  ArgoNode,
+  Workflow,
   ArgoTask,
   ArgoWorkflowSpec,
 } from '../../../core/domain/argo/types';

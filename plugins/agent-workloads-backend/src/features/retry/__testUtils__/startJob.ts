@@ -1,8 +1,12 @@
 import type { DecisionRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { mockCredentials } from '@backstage/backend-test-utils';
 import request from 'supertest';
-import type { ArgoNode, Connection, Workflow } from '../../../core';
-import type { ArgoWorkflowSpec } from '../../../core/domain/argo/types';
+import type {
+  ArgoNode,
+  Workflow,
+  ArgoWorkflowSpec,
+} from '../../../core/domain/argo/types';
+import type { Connection } from '../../../core/domain/pipeline/connected/Connection';
 import { reconcile } from '../../../core/reconciler/reconcile';
 import { startApi } from '../../../core/wiring/__testUtils__/startApi';
 import { aTemplate } from '../../../testUtils';
