@@ -23,6 +23,18 @@ const WRITERS = [
   'features/emergencyStop/terminateRunning.ts',
   'features/retry/{retryRun,findClusterRefusal}.ts',
 ];
+/** Each tells only a part of what a namespace is. */
+const NAMESPACE_PRIMITIVES = [
+  'connections',
+  'watches',
+  'watchesAll',
+  'findPattern',
+  'patternsSynced',
+  'getPatternStatus',
+  'hasSynced',
+  'getNamespaceProblem',
+];
+const TESTS = ['*.test.ts', '**/testUtils/**', '**/__testUtils__/**'];
 
 module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
   restrictedSyntax,
@@ -34,10 +46,22 @@ module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
     },
     {
       files: ['src/**/*.ts'],
+      excludedFiles: [...TESTS, 'src/core/kube/**', 'src/features/setup/**'],
+      rules: {
+        'no-restricted-properties': [
+          'error',
+          ...NAMESPACE_PRIMITIVES.map(property => ({
+            property,
+            message:
+              'Ask store.resolve what a namespace is, or use a function of core/kube/namespaces: see ARCHITECTURE.md',
+          })),
+        ],
+      },
+    },
+    {
+      files: ['src/**/*.ts'],
       excludedFiles: [
-        '*.test.ts',
-        '**/testUtils/**',
-        '**/__testUtils__/**',
+        ...TESTS,
         ...WRITERS.map(file => `src/${file}`),
         'src/features/network/startTrial.ts',
       ],

@@ -70,10 +70,13 @@ it('says of a namespace without its rights that it can not be read, and serves t
     store.workloads.hasSynced(OPEN),
   );
   const problem = await until('the closed one is told of', async () => {
-    const told = store.workloads.getNamespaceProblem(CLOSED);
-    return told !== 'not listed yet' && told;
+    const told = store.resolve(CLOSED, ['workloads']).problem;
+    return told?.reason !== 'NotListed' && told;
   });
-  expect(problem).toContain('forbidden');
+  expect(problem).toEqual({
+    reason: 'Forbidden',
+    message: expect.stringContaining('forbidden'),
+  });
   expect(store.workloads).toMatchObject({ synced: true, problem: undefined });
   expect(store.workloads.hasSynced(CLOSED)).toBe(false);
 });

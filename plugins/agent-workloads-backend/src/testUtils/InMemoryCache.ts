@@ -1,5 +1,9 @@
 import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ObjectCache, ObjectRef } from '../core/kube/ClusterStore';
+import type {
+  ObjectCache,
+  ObjectRef,
+  AccessProblem,
+} from '../core/kube/ClusterStore';
 
 /** A cache that can lag behind, like an informer's. */
 export class InMemoryCache<T extends { metadata: ObjectMeta }>
@@ -11,14 +15,17 @@ export class InMemoryCache<T extends { metadata: ObjectMeta }>
   synced = true;
   problem: string | undefined = undefined;
   /** Namespaces that could not be listed, with the reason. */
-  readonly unlisted = new Map<string, string>();
+  readonly unlisted = new Map<string, string | AccessProblem>();
 
   hasSynced(namespace: string): boolean {
     return this.synced && !this.unlisted.has(namespace);
   }
 
-  getNamespaceProblem(namespace: string): string | undefined {
-    return this.problem ?? this.unlisted.get(namespace);
+  getNamespaceProblem(namespace: string): AccessProblem | undefined {
+    const problem = this.problem ?? this.unlisted.get(namespace);
+    return typeof problem === 'string'
+      ? { reason: 'WatchFailed', message: problem }
+      : problem;
   }
 
   get(ref: ObjectRef): T | undefined {

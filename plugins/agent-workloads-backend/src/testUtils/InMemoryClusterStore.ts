@@ -26,6 +26,11 @@ import type {
   PolicyCopy,
   PolicyFiles,
 } from '../core/kube/ClusterStore';
+import type {
+  CachedKind,
+  ResolvedNamespace,
+} from '../core/kube/namespaces/ResolvedNamespace';
+import { resolveNamespace } from '../core/kube/namespaces/resolveNamespace';
 import { withDecision } from '../core/kube/withDecision';
 import { InMemoryCache } from './InMemoryCache';
 import { InMemoryNetwork } from './InMemoryNetwork';
@@ -82,6 +87,8 @@ export class InMemoryClusterStore implements ClusterStore {
 
   /** Namespaces that no longer exist on the API server. */
   readonly goneNamespaces = new Set<string>();
+
+  readonly terminatingNamespaces = new Set<string>();
 
   /** By namespace. */
   readonly objectStoreCredentials = new Map<string, ObjectStoreCredentials>();
@@ -165,6 +172,14 @@ export class InMemoryClusterStore implements ClusterStore {
     const connection = this.connections.get(namespace);
     if (connection && !connection.pattern) return undefined;
     return findPattern(this.patterns, namespace);
+  }
+
+  resolve(namespace: string, kinds?: readonly CachedKind[]): ResolvedNamespace {
+    return resolveNamespace(this, namespace, kinds);
+  }
+
+  isTerminating(namespace: string): boolean {
+    return this.terminatingNamespaces.has(namespace);
   }
 
   getPatternStatus(): PatternStatus {

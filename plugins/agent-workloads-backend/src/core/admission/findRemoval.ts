@@ -3,11 +3,9 @@ import type {
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { StopTarget } from '../domain/workload/storedStops';
-import {
-  assertCacheSynced,
-  getClusterOrThrow,
-  type Clusters,
-} from '../kube/Clusters';
+import { getClusterOrThrow, type Clusters } from '../kube/Clusters';
+import { requireNamespace } from '../kube/namespaces/requireNamespace';
+import { getConnection } from '../kube/namespaces/getConnection';
 import { findPipelineTemplate } from '../kube/templates';
 
 /**
@@ -21,7 +19,7 @@ export async function findRemoval(
 ): Promise<string | undefined> {
   const store = getClusterOrThrow(clusters, cluster);
   // A connected namespace has no policies, and its runs need no template.
-  if (store.connections.has(namespace)) return undefined;
+  if (getConnection(store, namespace)) return undefined;
   const hasLasted = (object: { metadata: ObjectMeta } | undefined): boolean =>
     object !== undefined &&
     !object.metadata.deletionTimestamp &&
@@ -31,6 +29,6 @@ export async function findRemoval(
     return `environment ${namespace}`;
   if (hasLasted(findPipelineTemplate(store, { namespace, pipeline })))
     return undefined;
-  assertCacheSynced(store, namespace);
+  requireNamespace(store, namespace, 'read');
   return `pipeline ${pipeline}`;
 }

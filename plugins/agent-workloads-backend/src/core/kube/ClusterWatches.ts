@@ -6,6 +6,8 @@ import type { LoggerService } from '@backstage/backend-plugin-api';
 import type { Clock } from '../runtime/Clock';
 import type { Namespace, ObjectCache, ObjectRef } from './storedObjects';
 import { NamespaceWatcher } from './NamespaceWatcher';
+import { KubeApi } from './KubeApi';
+import { DeletionDetector } from './namespaces/DeletionDetector';
 import type { KubeHttp } from './KubeHttp';
 import { KINDS, type KindInfo } from './kinds';
 import { type CacheFilter, listWatch, NO_OBJECTS } from './listWatch';
@@ -65,10 +67,12 @@ export class ClusterWatches {
   readonly #watches = new Map<string, Watch[]>();
   readonly #stopping = new Set<Promise<unknown>>();
   readonly #listeners = new Set<(namespace: string) => void>();
+  readonly #deletions: DeletionDetector;
   #allEnvironments: ObjectCache<{ metadata: ObjectMeta }> | undefined;
 
   constructor(options: ClusterWatchesOptions) {
     this.#options = options;
+    this.#deletions = new DeletionDetector(new KubeApi(options.http));
     this.#exact = new Map(
       options.connections?.map(connection => [
         connection.namespace,
@@ -153,6 +157,12 @@ export class ClusterWatches {
     return this.all || this.#options.namespaces.includes(namespace);
   }
 
+  isTerminating(namespace: string): boolean {
+    return [this.#deletions, this.#patternWatches, this.#namespaceWatcher].some(
+      source => source?.isTerminating(namespace),
+    );
+  }
+
   onNamespaceChange(listener: (namespace: string) => void): () => void {
     this.#listeners.add(listener);
     return () => this.#listeners.delete(listener);
@@ -172,7 +182,7 @@ export class ClusterWatches {
     createFilter: (connection: Connection) => CacheFilter<T>,
     isNeeded: (connection: Connection) => boolean = () => true,
   ): ConnectedWatch<T> {
-    const cache = new MultiNamespaceCache<T>(undefined, this.#exact);
+    const cache = new MultiNamespaceCache<T>(undefined, () => true);
     const reflectors = new Map<string, Reflector<T>>();
     for (const [namespace, connection] of this.#exact) {
       if (!isNeeded(connection)) continue;
@@ -237,7 +247,7 @@ export class ClusterWatches {
   ): ObjectCache<T> {
     const cache = new MultiNamespaceCache<T>(
       this.#namespaceWatcher,
-      this.#exact,
+      namespace => this.#exact.has(namespace) || this.isTerminating(namespace),
     );
     const factory: NamespacedWatchFactory = {
       open: namespace => {
@@ -319,10 +329,15 @@ export class ClusterWatches {
     // A connected namespace is no environment, and the backend may not read its ConfigMaps.
     const isAbsent =
       kind === KINDS.environments && this.#exact.has(namespace ?? '');
+    const source = listWatch<T>(this.#options.http, kind, namespace, keep);
+    const isInConfig =
+      !this.#namespaceWatcher || this.#exact.has(namespace ?? '');
+    const followed =
+      namespace && isInConfig
+        ? this.#deletions.follow(source, namespace)
+        : source;
     return new Reflector<T>({
-      source: isAbsent
-        ? NO_OBJECTS
-        : listWatch<T>(this.#options.http, kind, namespace, keep),
+      source: isAbsent ? NO_OBJECTS : followed,
       clock: this.#options.clock,
       onError: createWatchErrorLogger(this.#options.logger, kind, namespace),
     });

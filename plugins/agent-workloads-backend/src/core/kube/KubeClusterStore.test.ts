@@ -443,7 +443,7 @@ it.each([403, 404])(
       () => workloads.synced && schedules.cache.problem !== undefined,
     );
     expect(workloads.problem).toBeUndefined();
-    expect(schedules.cache.getNamespaceProblem('demo')).toContain(
+    expect(schedules.cache.getNamespaceProblem('demo')?.message).toContain(
       'apply install/base again',
     );
     await api.close();
@@ -589,7 +589,7 @@ it("checks a pattern's namespace again after a 403, and holds up no other", asyn
     ).rejects.toThrow();
     await until(() => !store.workloads.hasSynced('jobs-a'));
     expect(store.getPatternStatus().unbound).toEqual(['jobs-a']);
-    expect(store.workloads.getNamespaceProblem('jobs-a')).toContain(
+    expect(store.workloads.getNamespaceProblem('jobs-a')?.message).toContain(
       'RoleBinding',
     );
     expect(store.workloads.hasSynced('jobs-b')).toBe(true);

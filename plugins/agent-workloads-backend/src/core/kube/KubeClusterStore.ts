@@ -15,6 +15,11 @@ import {
   type ReadHydrated,
 } from './argoServer/HydratedWorkflows';
 import type {
+  CachedKind,
+  ResolvedNamespace,
+} from './namespaces/ResolvedNamespace';
+import { resolveNamespace } from './namespaces/resolveNamespace';
+import type {
   ConfigMap,
   EventTarget,
   NewEvent,
@@ -168,6 +173,11 @@ export class KubeClusterStore {
     return this.#options.lease.problem;
   }
 
+  /** Says what a namespace is, and whether the caches of these kinds have it. By default, those that a run needs. */
+  resolve(namespace: string, kinds?: readonly CachedKind[]): ResolvedNamespace {
+    return resolveNamespace(this, namespace, kinds);
+  }
+
   /** The watched namespaces at the moment. Empty if all are watched. */
   get namespaces(): readonly string[] {
     return this.#watches.names;
@@ -209,6 +219,10 @@ export class KubeClusterStore {
 
   watches(namespace: string): boolean {
     return this.#watches.has(namespace);
+  }
+
+  isTerminating(namespace: string): boolean {
+    return this.#watches.isTerminating(namespace);
   }
 
   /**

@@ -77,7 +77,7 @@ it('lets no namespace that was found hold up or blame the others', () => {
   expect(cache.synced).toBe(false);
   a.problem = 'forbidden';
   expect(cache).toMatchObject({ synced: true, problem: undefined });
-  expect(cache.getNamespaceProblem('a')).toBe('forbidden');
+  expect(cache.getNamespaceProblem('a')?.message).toBe('forbidden');
   expect(cache.hasSynced('a')).toBe(false);
 });
 
@@ -89,7 +89,7 @@ it('stays filled when a further namespace comes, of which nothing is known yet',
   cache.add('late', late);
   expect(cache.synced).toBe(true);
   expect(cache.hasSynced('late')).toBe(false);
-  expect(cache.getNamespaceProblem('late')).toBe('not listed yet');
+  expect(cache.getNamespaceProblem('late')?.message).toBe('not listed yet');
   expect(cache.getNamespaceProblem('elsewhere')).toBeUndefined();
 });
 

@@ -1,5 +1,10 @@
 import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ObjectCache, ObjectRef } from './storedObjects';
+import {
+  type ObjectCache,
+  type ObjectRef,
+  type AccessProblem,
+  NOT_LISTED,
+} from './storedObjects';
 
 type Listener<T> = (object: T, deleted: boolean) => void;
 
@@ -12,7 +17,8 @@ export interface NamespaceDiscoveryState {
 /**
  * Combines the caches of several namespaces. With namespaces from config, all must be readable. With a selector,
  * anybody who labels a namespace could block the others. So each namespace then reports its own state in `hasSynced`
- * and `getNamespaceProblem`. So does a connected namespace, whose team can remove the backend's access.
+ * and `getNamespaceProblem`. So does a namespace whose team can remove the backend's access: a connected one, or one
+ * that is being deleted.
  */
 export class MultiNamespaceCache<T extends { metadata: ObjectMeta }>
   implements ObjectCache<T>
@@ -23,36 +29,37 @@ export class MultiNamespaceCache<T extends { metadata: ObjectMeta }>
     { cache: ObjectCache<T>; unsubscribe: () => void }
   >();
   readonly #listeners = new Set<Listener<T>>();
-  readonly #connected: ReadonlyMap<string, unknown>;
+  readonly #mayFail: (namespace: string) => boolean;
   #synced = false;
 
   constructor(
     discovery?: NamespaceDiscoveryState,
-    connected: ReadonlyMap<string, unknown> = new Map(),
+    mayFail: (namespace: string) => boolean = () => false,
   ) {
-    this.#connected = connected;
+    this.#mayFail = mayFail;
     this.#discovery = discovery;
   }
 
   get synced(): boolean {
-    const caches = [...this.#parts.values()].map(({ cache }) => cache);
     if (!this.#discovery)
       return [...this.#parts].every(
         ([namespace, { cache }]) =>
           cache.synced ||
-          (this.#connected.has(namespace) && cache.problem !== undefined),
+          (this.#mayFail(namespace) && cache.problem !== undefined),
       );
     // Stays true: a later namespace reports its objects with its first list.
     this.#synced ||=
       this.#discovery.synced &&
-      caches.every(cache => cache.synced || cache.problem !== undefined);
+      [...this.#parts.values()].every(
+        ({ cache }) => cache.synced || cache.problem !== undefined,
+      );
     return this.#synced;
   }
 
   get problem(): string | undefined {
     if (this.#discovery) return this.#discovery.problem;
     return [...this.#parts]
-      .filter(([namespace]) => !this.#connected.has(namespace))
+      .filter(([namespace]) => !this.#mayFail(namespace))
       .map(([, { cache }]) => cache.problem)
       .find(Boolean);
   }
@@ -61,10 +68,13 @@ export class MultiNamespaceCache<T extends { metadata: ObjectMeta }>
     return this.#parts.get(namespace)?.cache.hasSynced(namespace) ?? false;
   }
 
-  getNamespaceProblem(namespace: string): string | undefined {
+  getNamespaceProblem(namespace: string): AccessProblem | undefined {
     const part = this.#parts.get(namespace)?.cache;
     if (!part) return undefined;
-    return part.problem ?? (part.synced ? undefined : 'not listed yet');
+    return (
+      part.getNamespaceProblem(namespace) ??
+      (part.synced ? undefined : NOT_LISTED)
+    );
   }
 
   get(ref: ObjectRef): T | undefined {

@@ -48,6 +48,11 @@ export class NamespaceWatcher {
     return this.#uids.has(namespace);
   }
 
+  isTerminating(name: string): boolean {
+    const namespace = this.#reflector.get({ namespace: '', name });
+    return namespace?.metadata.deletionTimestamp !== undefined;
+  }
+
   start(): void {
     this.#reflector.start();
   }

@@ -1,6 +1,6 @@
 import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { CachedObjects, type ChangeListener } from './CachedObjects';
-import type { ObjectCache, ObjectRef } from './storedObjects';
+import type { AccessProblem, ObjectCache, ObjectRef } from './storedObjects';
 import { WatchLoop, type WatchLoopOptions } from './WatchLoop';
 
 /** Keeps a cache of one kind. After an interruption, it reports what changed meanwhile. */
@@ -31,7 +31,7 @@ export class Reflector<T extends { metadata: ObjectMeta }>
   }
 
   get problem(): string | undefined {
-    return this.#loop.problem;
+    return this.#loop.problem?.message;
   }
 
   /** Events may have been missed before each list. */
@@ -44,8 +44,8 @@ export class Reflector<T extends { metadata: ObjectMeta }>
     return this.synced;
   }
 
-  getNamespaceProblem(): string | undefined {
-    return this.problem;
+  getNamespaceProblem(): AccessProblem | undefined {
+    return this.#loop.problem;
   }
 
   get(ref: ObjectRef): T | undefined {

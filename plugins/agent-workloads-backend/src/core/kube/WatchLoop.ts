@@ -1,7 +1,7 @@
 import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { stringifyError } from '@backstage/errors';
 import type { Clock } from '../runtime/Clock';
-import { hasStatus, KubeApiError } from './errors';
+import { hasStatus, KubeApiError, toAccessProblem } from './errors';
+import type { AccessProblem } from './storedObjects';
 
 /** Lists and watches one kind, e.g. in one namespace. */
 export interface ListWatch<T> {
@@ -56,7 +56,7 @@ export class WatchLoop<T extends { metadata: ObjectMeta }> {
   readonly #handler: WatchHandler<T>;
   readonly #abort = new AbortController();
   #synced = false;
-  #problem: string | undefined;
+  #problem: AccessProblem | undefined;
   #version = '';
   #versionChangedAt = 0;
   #evictedAt = 0;
@@ -72,7 +72,7 @@ export class WatchLoop<T extends { metadata: ObjectMeta }> {
     return this.#synced;
   }
 
-  get problem(): string | undefined {
+  get problem(): AccessProblem | undefined {
     return this.#problem;
   }
 
@@ -94,7 +94,7 @@ export class WatchLoop<T extends { metadata: ObjectMeta }> {
         if (signal.aborted) return;
         const retryInMs = this.#nextRetryDelay(error);
         if (!isGone(error)) {
-          this.#problem = stringifyError(error);
+          this.#problem = toAccessProblem(error);
           this.#options.onError(error, retryInMs);
         }
         await this.#sleep(retryInMs);

@@ -4,9 +4,11 @@ import {
   InputError,
   NotFoundError,
   ServiceUnavailableError,
+  stringifyError,
 } from '@backstage/errors';
 import { parseJson } from '../domain/parseJson';
 import { hasErrorName } from '../runtime/hasErrorName';
+import type { AccessProblem } from './storedObjects';
 
 /** The parts of the API server's `Status` that explain an error. */
 export interface KubeStatus {
@@ -40,6 +42,16 @@ export class KubeApiError extends Error {
 
 export function hasStatus(error: unknown, ...codes: number[]): boolean {
   return error instanceof KubeApiError && codes.includes(error.statusCode);
+}
+
+/** Classifies the error of a list or a watch. */
+export function toAccessProblem(error: unknown): AccessProblem {
+  const cause = error instanceof Error ? error.cause : undefined;
+  const isForbidden = hasStatus(error, 403) || hasStatus(cause, 403);
+  return {
+    reason: isForbidden ? 'Forbidden' : 'WatchFailed',
+    message: stringifyError(error),
+  };
 }
 
 /** Reads the body of an error. It is a Status, unless e.g. a proxy answered. */

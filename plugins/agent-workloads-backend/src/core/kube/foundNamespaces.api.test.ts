@@ -163,7 +163,9 @@ it('serves the others while one is forbidden, says so of that one, and reads it 
   expect(store.workloads.hasSynced('a')).toBe(true);
   expect(store.workloads.hasSynced('b')).toBe(false);
   await until(() => store.workloads.getNamespaceProblem('b') !== undefined);
-  expect(store.workloads.getNamespaceProblem('b')).toContain('forbidden in b');
+  expect(store.workloads.getNamespaceProblem('b')?.message).toContain(
+    'forbidden in b',
+  );
   api.forbidden.delete('b');
   await until(() => store.workloads.hasSynced('b'));
   expect(store.workloads.getNamespaceProblem('b')).toBeUndefined();

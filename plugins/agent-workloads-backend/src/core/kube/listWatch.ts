@@ -110,10 +110,12 @@ function explainOldInstall(error: unknown, info: KindInfo): unknown {
   if (info !== KINDS.cronWorkflows)
     return new Error(
       `The cluster does not offer the resource ${info.kind} yet. Ask a cluster administrator to apply install/base again`,
+      { cause: error },
     );
   return new Error(
     hasStatus(error, 403)
       ? "The backend isn't allowed to read CronWorkflows. The Setup page says what an administrator must apply"
       : "The cluster doesn't have Argo's CRD for CronWorkflows",
+    { cause: error },
   );
 }

@@ -10,13 +10,29 @@ export interface ObjectRef {
   name: string;
 }
 
-/** An informer's cache of one kind. Callers share the objects: never change them. */
-export interface ObjectCache<T extends { metadata: ObjectMeta }> {
-  get(ref: ObjectRef): T | undefined;
-  list(namespace?: string): readonly T[];
+/** Why a cache lacks a namespace, or may be out of date there. */
+export interface AccessProblem {
+  /**
+   * - `NotListed`: the first list hasn't ended.
+   * - `Forbidden`: the API server refuses the watch.
+   * - `WatchFailed`: the watch fails for another reason.
+   * - `Unbound`: the namespace has its pattern's label, but the backend has no RoleBinding there.
+   * - `Terminating`: the namespace is being deleted, and the backend's access with it.
+   */
+  reason: 'NotListed' | 'Forbidden' | 'WatchFailed' | 'Unbound' | 'Terminating';
+  message: string;
+}
+
+export const NOT_LISTED: AccessProblem = {
+  reason: 'NotListed',
+  message: 'not listed yet',
+};
+
+/** How complete a cache is. Outside `core/kube`, ask `store.resolve` about a namespace. */
+export interface CacheState {
   /**
    * True once all watched namespaces were listed. With a namespace selector, a failed list counts too. Stays true while
-   * a watch reconnects. To decide about objects in one namespace, use `hasSynced`.
+   * a watch reconnects. It says nothing about a single namespace.
    */
   readonly synced: boolean;
   /** Why the cache may be stale: the error of its watch. */
@@ -24,7 +40,14 @@ export interface ObjectCache<T extends { metadata: ObjectMeta }> {
   /** Whether the namespace is watched and was listed: only then, a missing object does not exist. */
   hasSynced(namespace: string): boolean;
   /** Why data of a watched namespace may be stale or missing. */
-  getNamespaceProblem(namespace: string): string | undefined;
+  getNamespaceProblem(namespace: string): AccessProblem | undefined;
+}
+
+/** An informer's cache of one kind. Callers share the objects: never change them. */
+export interface ObjectCache<T extends { metadata: ObjectMeta }>
+  extends CacheState {
+  get(ref: ObjectRef): T | undefined;
+  list(namespace?: string): readonly T[];
   /** Calls the listener for each added, changed or deleted object. It must not throw or block. */
   onChange(listener: (object: T, deleted: boolean) => void): () => void;
 }

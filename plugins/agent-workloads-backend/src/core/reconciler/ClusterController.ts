@@ -3,7 +3,6 @@ import { stringifyError } from '@backstage/errors';
 import { hasErrorName } from '../runtime/hasErrorName';
 import { LeaderElector } from '../runtime/LeaderElector';
 import type { ClusterStore } from '../kube/ClusterStore';
-import { getNamespaceState } from '../kube/getNamespaceState';
 import type { Service } from '../runtime/Service';
 import type {
   ControlledCluster,
@@ -229,8 +228,8 @@ export class ClusterController {
         }),
       reconcile: async (key, signal) => {
         const ref = parseQueueKey(key);
-        const state = getNamespaceState(store, ref.namespace);
-        if (state === 'unwatched') return this.#reconcileUnwatched(key);
+        if (store.resolve(ref.namespace, []).kind === 'unmanaged')
+          return this.#reconcileUnwatched(key);
         // The watch's event queues the workload again, and the timer does if that never comes.
         const waitEnd = replaced.getWaitEnd(ref);
         if (waitEnd) return { requeueAt: waitEnd, keepsLane: true };

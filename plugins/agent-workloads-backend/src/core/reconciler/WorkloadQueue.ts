@@ -7,33 +7,20 @@ import type { Workflow } from '../domain/argo/types';
 import { isSettled, isUrgent } from '../domain/workload/urgency';
 import type { ClusterStore, ObjectRef } from '../kube/ClusterStore';
 import { getCachedWorkflow } from '../kube/getCachedWorkflow';
-import { getNamespaceState } from '../kube/getNamespaceState';
-import {
-  Controller,
-  type ControllerOptions,
-  type Reconcile,
-} from '../runtime/Controller';
+import type { ControllerOptions } from '../runtime/Controller';
 import type { Lane } from '../runtime/WorkQueue';
-import { getOwningWorkloadRef, parseQueueKey, toQueueKey } from './queueKeys';
+import { NamespacedController } from './NamespacedController';
+import { getOwningWorkloadRef, toQueueKey } from './queueKeys';
 import { isOnlyWatched } from '../domain/workload/externalRun';
-
-const SYNC_POLL_MS = 1_000;
 
 /** Decides which workloads a leader reconciles, and in which lane. */
 export class WorkloadQueue {
   readonly #store: ClusterStore;
-  readonly #options: ControllerOptions;
-  readonly #controller: Controller;
-  /** By namespace: the keys that wait for its first lists. A key without a name polls for them all. */
-  readonly #parked = new Map<string, Record<Lane, Set<string>>>();
+  readonly #controller: NamespacedController;
 
   constructor(store: ClusterStore, options: ControllerOptions) {
     this.#store = store;
-    this.#options = options;
-    this.#controller = new Controller({
-      ...options,
-      reconcile: (key, signal) => this.#reconcile(key, signal),
-    });
+    this.#controller = new NamespacedController(store, options);
   }
 
   get backlog(): number {
@@ -54,8 +41,7 @@ export class WorkloadQueue {
   /** An urgent workload always takes the normal lane, because no leader may have seen the change that made it so. */
   enqueue(ref: ObjectRef, wanted: Lane = 'normal'): void {
     const lane = wanted === 'low' && !this.#isUrgent(ref) ? 'low' : 'normal';
-    if (this.#isSyncing(ref)) this.#park(ref, lane);
-    else this.#controller.enqueue(toQueueKey(ref), lane);
+    this.#controller.enqueue(toQueueKey(ref), lane);
   }
 
   /** For a workload that isn't known to have changed. */
@@ -103,34 +89,6 @@ export class WorkloadQueue {
       this.enqueue(ref, 'low');
   }
 
-  async #reconcile(key: string, signal: AbortSignal): ReturnType<Reconcile> {
-    const { clock, reconcile } = this.#options;
-    const ref = parseQueueKey(key);
-    if (!this.#isSyncing(ref))
-      return ref.name ? reconcile(key, signal) : this.#unpark(ref.namespace);
-    const requeueAt = new Date(clock.now().getTime() + SYNC_POLL_MS);
-    return { requeueAt, keepsLane: true };
-  }
-
-  /** With a timer for each key, the order would depend on whose timer fires first. */
-  #park(ref: ObjectRef, lane: Lane): void {
-    const { namespace } = ref;
-    const parked = this.#parked.get(namespace) ?? {
-      normal: new Set<string>(),
-      low: new Set<string>(),
-    };
-    parked[lane].add(toQueueKey(ref));
-    this.#parked.set(namespace, parked);
-    this.#controller.enqueue(toQueueKey({ namespace, name: '' }));
-  }
-
-  #unpark(namespace: string): void {
-    const parked = this.#parked.get(namespace);
-    this.#parked.delete(namespace);
-    for (const lane of ['normal', 'low'] as const)
-      parked?.[lane].forEach(key => this.#controller.enqueue(key, lane));
-  }
-
   #isUrgent(ref: ObjectRef): boolean {
     const workload = this.#store.workloads.get(ref);
     return (
@@ -140,6 +98,6 @@ export class WorkloadQueue {
   }
 
   #isSyncing({ namespace }: ObjectRef): boolean {
-    return getNamespaceState(this.#store, namespace) === 'syncing';
+    return this.#controller.isWaitingFor(namespace);
   }
 }

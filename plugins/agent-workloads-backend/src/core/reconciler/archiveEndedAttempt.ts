@@ -23,7 +23,7 @@ export async function archiveEndedAttempt(
   }: { previous?: AttemptRecord; endedAt: Date; signal: AbortSignal },
 ): Promise<boolean> {
   const { store, history } = ports;
-  if (!store.workflows.hasSynced(metadata.namespace)) return false;
+  if (!store.resolve(metadata.namespace, ['workflows']).isListed) return false;
   const observed = await observe(
     { ...ports, artifacts: undefined, pendingPods: new PendingPodInspector() },
     metadata,

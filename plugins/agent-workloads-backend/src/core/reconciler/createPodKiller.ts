@@ -4,6 +4,7 @@ import { ForwardedError, stringifyError } from '@backstage/errors';
 import type { Workflow } from '../domain/argo/types';
 import { readNodes } from '../domain/argo/nodes/nodes';
 import type { ClusterStore, ObjectRef } from '../kube/ClusterStore';
+import { getConnection } from '../kube/namespaces/getConnection';
 import type { Clock } from '../runtime/Clock';
 import { Controller, type Reconcile } from '../runtime/Controller';
 import type { Service } from '../runtime/Service';
@@ -79,7 +80,7 @@ export function createPodKiller(
         if (
           spec.shutdown &&
           getUnsealedKind(workflow).enforcesLimits &&
-          !store.connections.has(metadata.namespace)
+          !getConnection(store, metadata.namespace)
         )
           controller.enqueue(toQueueKey(metadata));
       };

@@ -11,6 +11,7 @@ import {
 } from '../domain/workload/externalRun';
 import type { WorkloadSeals } from '../domain/workload/seals/WorkloadSeals';
 import type { ClusterStore } from '../kube/ClusterStore';
+import { getConnection } from '../kube/namespaces/getConnection';
 import type { FoundRun } from './findRun';
 
 export interface FoundExternalRun extends FoundRun {
@@ -37,7 +38,7 @@ export async function findExternalRun(
     status.gates?.some(
       gate => seals.getTrustedGate(gate)?.workflowUid === workflowRef.uid,
     );
-  if (!store.connections.has(namespace) && !wasConnected())
+  if (!getConnection(store, namespace) && !wasConnected())
     return lost(`The namespace ${namespace} isn't connected`);
 
   const ref = { namespace, name: workflowRef.name };

@@ -21,6 +21,7 @@ import {
 import { getErrorMessage } from '../domain/text';
 import { repeatValues } from '../domain/workload/launch/repeatValues';
 import { deriveLineage } from '../domain/workload/lineage';
+import { getConnection } from '../kube/namespaces/getConnection';
 import { readAttemptHistory } from '../storage/history/readAttemptHistory';
 import { findEarlierValues } from './findEarlierValues';
 import { computeStage } from '../domain/workload/stage';
@@ -88,7 +89,7 @@ export async function observe(
   const seals = createWorkloadSeals(ports.sealer, store.clusterUid, workload);
   const sealedRequests = seals.readRequests(workload.status);
   const { requests } = sealedRequests;
-  const connection = store.connections.get(key.namespace);
+  const connection = getConnection(store, key.namespace);
   const external = await findExternalRun(store, workload, seals);
   const retried = external
     ? undefined

@@ -15,6 +15,7 @@ import { buildWorkloadStatus } from '../domain/workload/buildWorkloadStatus';
 import { listStatusTransitions } from '../domain/workload/transitions';
 import type { ObjectRef } from '../kube/ClusterStore';
 import { listByLabel } from '../kube/listByLabel';
+import { getConnection } from '../kube/namespaces/getConnection';
 import { ignoreNotFound } from '../runtime/ignoreNotFound';
 import { failOrphanedAttempts } from './failOrphanedAttempts';
 import { applyEffect, withoutFinalizer } from './applyEffect';
@@ -241,7 +242,7 @@ async function releaseOrphans(
   { store }: ReconcilerPorts,
   key: ObjectRef,
 ): Promise<void> {
-  if (store.connections.get(key.namespace)?.readOnly) return;
+  if (getConnection(store, key.namespace)?.readOnly) return;
   const uid = store.workloads.get(key)?.metadata.uid;
   const orphans = listByLabel(store.workflows, {
     namespace: key.namespace,

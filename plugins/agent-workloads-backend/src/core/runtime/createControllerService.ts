@@ -2,6 +2,8 @@ import { Controller, type ControllerOptions } from './Controller';
 import type { Service } from './Service';
 import type { Lane } from './WorkQueue';
 
+type Queue = Pick<Controller, 'enqueue' | 'start' | 'stop'>;
+
 /**
  * A controller that can start again after it was stopped, each time with an empty queue. `watch` enqueues keys, and
  * returns the functions that end its subscriptions.
@@ -9,12 +11,13 @@ import type { Lane } from './WorkQueue';
 export function createControllerService(
   options: ControllerOptions,
   watch: (enqueue: (key: string, lane?: Lane) => void) => Array<() => void>,
+  create: (options: ControllerOptions) => Queue = all => new Controller(all),
 ): Service {
-  let current: Controller | undefined;
+  let current: Queue | undefined;
   let subscriptions: Array<() => void> = [];
   return {
     start() {
-      const controller = new Controller(options);
+      const controller = create(options);
       current = controller;
       subscriptions = watch((key, lane) => controller.enqueue(key, lane));
       controller.start();

@@ -83,7 +83,8 @@ export class BatchQueue {
           if (deleted) this.#admitted.delete(metadata.uid);
           const id = metadata.labels?.[LABELS.batch];
           // The first list frees no slot, and a new leader reconciles every queued workload anyway.
-          if (id && store.workloads.hasSynced(metadata.namespace)) enqueue(id);
+          if (id && store.resolve(metadata.namespace, ['workloads']).isListed)
+            enqueue(id);
         }),
       ],
     );

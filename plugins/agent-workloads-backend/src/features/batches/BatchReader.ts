@@ -202,12 +202,11 @@ export class BatchReader {
     const keptUids = new Set<string>();
     await this.store.prune(before, async batch => {
       const { cluster, namespace } = batch.launch;
-      const isWatched = this.#services.clusters
-        .get(cluster)
-        ?.watches(namespace);
+      const store = this.#services.clusters.get(cluster);
+      const mayHaveRuns = store?.resolve(namespace, ['workloads']).problem;
       const targets = await this.readProgress(batch);
       const isInUse =
-        Boolean(isWatched && this.findCacheProblem(batch)) ||
+        mayHaveRuns !== undefined ||
         targets.some(
           ({ run, tracked }) =>
             run || new Date(tracked?.pullRequest.checkedAt ?? 0) >= before,
@@ -222,8 +221,11 @@ export class BatchReader {
   findCacheProblem({ launch }: BatchRecord): string | undefined {
     const store = this.#services.clusters.get(launch.cluster);
     if (!store) return `the cluster ${launch.cluster} isn't configured`;
-    return store.workloads.hasSynced(launch.namespace)
-      ? store.workloads.getNamespaceProblem(launch.namespace)
+    const { isListed, problem } = store.resolve(launch.namespace, [
+      'workloads',
+    ]);
+    return isListed
+      ? problem?.message
       : `the namespace ${launch.namespace} hasn't been read`;
   }
 

@@ -4,9 +4,12 @@ import {
   agentWorkloadCreatePermission,
   type BatchRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { assertNotConnected } from '../../core/api/inventory/assertNotConnected';
 import { computeDigest } from '../../core/domain/digest';
-import { assertCacheSynced, getClusterOrThrow } from '../../core/kube/Clusters';
+import { getClusterOrThrow } from '../../core/kube/Clusters';
+import {
+  requireNamespace,
+  assertNotConnected,
+} from '../../core/kube/namespaces/requireNamespace';
 import { createTemplateLookup } from '../../core/kube/templates';
 import { hasEnded } from '../pullRequests';
 import { readVisibleBatch } from './access';
@@ -31,7 +34,7 @@ export async function createBatch(
     [request.launch],
   );
   assertNotConnected(store, namespace, 'launch batches');
-  assertCacheSynced(store, namespace);
+  requireNamespace(store, namespace, 'read');
   const createdBy = context.credentials.principal.userEntityRef;
   const id = computeDigest({ createdBy, key }).slice(-20);
   const requestDigest = computeDigest(request);

@@ -10,8 +10,9 @@ import type { WorkflowTemplate } from '../../core/domain/argo/types';
 import { readBudget } from '../../core/domain/pipeline/budget';
 import { toLocalDay } from '../../core/domain/rules/days';
 import { getErrorMessage, truncate } from '../../core/domain/text';
-import { assertCacheSynced } from '../../core/kube/Clusters';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
 import {
   createTemplateLookup,
   findWorkloadTemplate,
@@ -64,7 +65,7 @@ function findBudgetedPipeline(
   store: ClusterStore,
   workload: AgentWorkload,
 ): WorkflowTemplate | undefined {
-  if (store.connections.has(workload.metadata.namespace)) return undefined;
+  if (getConnection(store, workload.metadata.namespace)) return undefined;
   const template = findWorkloadTemplate(store, workload);
   return hasMonthlyBudget(template) ? template : undefined;
 }
@@ -134,7 +135,7 @@ export async function reconcileBudget(
   { waiting, signal }: { waiting: number; signal: AbortSignal },
 ): Promise<void> {
   const { records, auth } = services;
-  assertCacheSynced(store, key.namespace);
+  requireNamespace(store, key.namespace, 'read');
   const today = getToday(services);
   const caller = {
     credentials: await auth.getOwnServiceCredentials(),
@@ -151,7 +152,7 @@ export async function reconcileBudget(
   }
   const isCurrent = today.startsWith(key.month);
   const lookup = createTemplateLookup(store, key.namespace);
-  const template = store.connections.has(key.namespace)
+  const template = getConnection(store, key.namespace)
     ? undefined
     : [false, true]
         .map(isShared => lookup(key.pipeline, isShared))

@@ -1,6 +1,7 @@
 import { stringifyError } from '@backstage/errors';
 import type { WakeWorkloads } from '../../core/admission/admission';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
 import { createControllerService } from '../../core/runtime/createControllerService';
 import type { Service } from '../../core/runtime/Service';
 import {
@@ -41,7 +42,7 @@ export function createBudgetController(
     ]
       .filter(hasMonthlyBudget)
       // A connected namespace has no budgets.
-      .filter(({ metadata }) => !store.connections.has(metadata.namespace))
+      .filter(({ metadata }) => !getConnection(store, metadata.namespace))
       .flatMap(({ metadata: { namespace, name } }) =>
         (namespace ? [namespace] : namespaces).map(each =>
           getBudgetKey(services, store, each, name),

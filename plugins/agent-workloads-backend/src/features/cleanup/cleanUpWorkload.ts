@@ -35,7 +35,7 @@ export async function cleanUpWorkload(
   if (isLaunched && (await isStillNeeded(context, workload))) return recheck;
   await recordLaunchKey(context, store, workload);
   // The namespace may have been disconnected since this workload was queued.
-  if (!store.watches(ref.namespace)) return {};
+  if (!store.resolve(ref.namespace, ['workloads']).isListed) return {};
   // Any change since the read, such as Run again, cancels the deletion and queues the workload again.
   const { uid, resourceVersion } = workload.metadata;
   await store.deleteWorkload(ref, uid, resourceVersion);

@@ -1,9 +1,7 @@
-import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import { isAwaitingAccess } from '../../core/kube/isAwaitingAccess';
-import { parseQueueKey, toQueueKey } from '../../core/reconciler/queueKeys';
-import { createControllerService } from '../../core/runtime/createControllerService';
+import { createObjectController } from '../../core/reconciler/createObjectController';
+import { parseQueueKey } from '../../core/reconciler/queueKeys';
 import type { Service } from '../../core/runtime/Service';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { cleanUpWorkload } from './cleanUpWorkload';
@@ -22,46 +20,33 @@ export function createCleanupController(
   const { clock, config, logger } = services;
   const waitForTurn = createRateLimiter(clock, MAX_PER_MINUTE);
   const removalLog = createRemovalLog(services, store.name);
-  const controller = createControllerService(
-    {
-      clock,
-      concurrency: 1,
-      timeoutMs: 120_000,
-      async reconcile(key, signal) {
-        const ref = parseQueueKey(key);
-        if (isAwaitingAccess(store, ref.namespace)) return {};
-        const cached = store.workloads.get(ref);
-        const due = cached && getDueTime(cached, config.cleanupAfterMs);
-        if (!due || clock.now() < due) return { requeueAt: due };
-        await waitForTurn(signal);
-        const { requeueAt, isRemoved } = await cleanUpWorkload(
-          { ...services, store, signal },
-          ref,
-        );
-        if (isRemoved) removalLog.count();
-        return { requeueAt };
-      },
-      onError: (workload, error) =>
-        logger.warn('Failed to remove a finished workload, will retry', {
-          cluster: store.name,
-          workload,
-          error: stringifyError(error),
-        }),
+  const controller = createObjectController(store, {
+    cache: store.workloads,
+    filter: workload =>
+      getDueTime(workload, config.cleanupAfterMs) !== undefined,
+    clock,
+    concurrency: 1,
+    timeoutMs: 120_000,
+    async reconcile(key, signal) {
+      const ref = parseQueueKey(key);
+      const cached = store.workloads.get(ref);
+      const due = cached && getDueTime(cached, config.cleanupAfterMs);
+      if (!due || clock.now() < due) return { requeueAt: due };
+      await waitForTurn(signal);
+      const { requeueAt, isRemoved } = await cleanUpWorkload(
+        { ...services, store, signal },
+        ref,
+      );
+      if (isRemoved) removalLog.count();
+      return { requeueAt };
     },
-    enqueue => {
-      const enqueueFinished = (workload: AgentWorkload) => {
-        if (getDueTime(workload, config.cleanupAfterMs))
-          enqueue(toQueueKey(workload.metadata));
-      };
-      store.workloads.list().forEach(enqueueFinished);
-      return [
-        store.workloads.onChange(enqueueFinished),
-        store.onNamespaceChange(namespace =>
-          store.workloads.list(namespace).forEach(enqueueFinished),
-        ),
-      ];
-    },
-  );
+    onError: (workload, error) =>
+      logger.warn('Failed to remove a finished workload, will retry', {
+        cluster: store.name,
+        workload,
+        error: stringifyError(error),
+      }),
+  });
   return {
     start: () => controller.start(),
     async stop() {

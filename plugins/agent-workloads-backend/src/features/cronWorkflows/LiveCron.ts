@@ -11,6 +11,7 @@ import {
   findCronProblem,
   type CronProblem,
 } from '../../core/kube/findCronProblem';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
 
 /** A CronWorkflow from a cluster's cache. */
 export interface LiveCron {
@@ -32,7 +33,7 @@ export function toLiveCron(
   now: Date,
 ): LiveCron | undefined {
   const { namespace, name } = cron.metadata;
-  const connection = store.connections.get(namespace);
+  const connection = getConnection(store, namespace);
   if (!connection?.showAllRuns) return undefined;
   const { workflowSpec } = cron.spec ?? {};
   const run = withoutMalformedFields({

@@ -1,9 +1,14 @@
 import type { Gap } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { findGapProblem } from '../../core/api/inventory/cacheGaps';
 import { summarizeGaps } from '../../core/api/inventory/patternGaps';
 import type { AllowedNamespaces } from '../../core/api/permissions/NamespacePermissions';
 import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
 import type { Clusters } from '../../core/kube/Clusters';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
+import {
+  listConnections,
+  listUnknownPatterns,
+} from '../../core/kube/namespaces/listNamespaces';
 
 export interface CronViewer {
   readable: AllowedWorkloads;
@@ -29,28 +34,27 @@ export function findCronGaps(
 }
 
 function findPatternGap(store: ClusterStore, namespace?: string): Gap[] {
-  if (store.patternsSynced) return [];
-  const patterns = namespace ? [store.findPattern(namespace)] : store.patterns;
+  const only = namespace && store.resolve(namespace, []).pattern;
   const message = `The backend hasn't listed the namespaces that its patterns connect. ${GENERAL_MESSAGE}`;
-  return patterns.some(pattern => pattern?.showAllRuns)
+  return listUnknownPatterns(store).some(
+    pattern => pattern.showAllRuns && (!namespace || pattern === only),
+  )
     ? [{ cluster: store.name, message }]
     : [];
 }
 
 function findNamespaceGaps(
-  { name: cluster, connections, cronWorkflows }: ClusterStore,
+  store: ClusterStore,
   only: string | undefined,
   { readable, visible }: CronViewer,
 ): Gap[] {
-  return [...connections.values()].flatMap(
-    ({ namespace, owner, showAllRuns }) => {
-      if (!showAllRuns || (only ?? namespace) !== namespace) return [];
-      const problem = cronWorkflows.getNamespaceProblem(namespace);
-      const place = { cluster, namespace };
-      if (!problem || !readable.includes({ ...place, name: '', owner }))
-        return [];
-      const message = visible.includes(place) ? problem : GENERAL_MESSAGE;
-      return [{ ...place, message }];
-    },
-  );
+  return listConnections(store).flatMap(({ namespace, owner, showAllRuns }) => {
+    if (!showAllRuns || (only ?? namespace) !== namespace) return [];
+    const problem = findGapProblem(store, namespace, ['cronWorkflows']);
+    const place = { cluster: store.name, namespace };
+    if (!problem || !readable.includes({ ...place, name: '', owner }))
+      return [];
+    const message = visible.includes(place) ? problem.message : GENERAL_MESSAGE;
+    return [{ ...place, message }];
+  });
 }

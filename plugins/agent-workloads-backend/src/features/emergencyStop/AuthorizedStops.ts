@@ -35,7 +35,7 @@ import { canonicalJson } from '../../core/domain/digest';
 import { describeReadOnly } from '../../core/domain/pipeline/connected/readOnly';
 import type { StoredStop } from '../../core/domain/workload/storedStops';
 import { getClusterOrThrow, isReachable } from '../../core/kube/Clusters';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { isOnlyRead } from '../../core/kube/namespaces/listNamespaces';
 import { getClusterTemplates } from '../../core/kube/templates';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import {
@@ -243,7 +243,7 @@ export class AuthorizedStops {
     );
   }
 
-  /** A typing error must not look like a stop. A cluster that is down can't tell, and gets the stop anyway. */
+  /** A typing error must not look like a stop. If the backend can't tell, it accepts the stop. */
   #assertExists({
     cluster,
     namespace = '',
@@ -251,11 +251,16 @@ export class AuthorizedStops {
   }: StoredStop['scope']): void {
     if (!cluster) return;
     const store = getClusterOrThrow(this.#options.clusters, cluster);
-    const readOnly = describeReadOnly(store.connections.get(namespace), 'stop');
+    const found = store.resolve(namespace, [
+      'workloads',
+      'templates',
+      'environments',
+    ]);
+    const readOnly =
+      found.kind === 'connected' && describeReadOnly(found.connection, 'stop');
     if (readOnly) throw new InputError(readOnly);
-    if (!isReachable(store) || !store.workloads.synced) return;
-    if (store.findPattern(namespace) && !store.patternsSynced) return;
-    if (store.findPattern(namespace) && !store.watches(namespace))
+    if (!isReachable(store) || found.problem) return;
+    if (found.kind === 'unmanaged' && found.pattern)
       throw new InputError(
         `The namespace ${namespace} of cluster "${cluster}" isn't connected, so Backstage can't stop its runs. Check its name and its label, or use argo terminate`,
       );
@@ -273,7 +278,7 @@ export class AuthorizedStops {
     ];
     const exists = pipeline
       ? names.includes(pipeline)
-      : store.connections.has(namespace) ||
+      : found.kind === 'connected' ||
         names.length + store.environments.list(namespace).length > 0;
     if (!exists)
       throw new InputError(
@@ -347,16 +352,4 @@ function assertAllowed(scope: StoredStop['scope'], caller: StopCaller): void {
         namespace ? `in ${cluster}/${namespace}` : 'in all namespaces'
       }`,
     );
-}
-
-/** A stop would look effective in such a cluster, but hold nothing. */
-function isOnlyRead(store: ClusterStore): boolean {
-  const { watchesAll, namespaces, connections, patterns } = store;
-  const entries = [
-    ...namespaces.map(name => connections.get(name)),
-    ...patterns,
-  ];
-  return (
-    !watchesAll && entries.length > 0 && entries.every(each => each?.readOnly)
-  );
 }

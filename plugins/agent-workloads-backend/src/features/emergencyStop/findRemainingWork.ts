@@ -14,6 +14,7 @@ import {
   toStopTarget,
 } from '../../core/domain/workload/storedStops';
 import { isReachable } from '../../core/kube/Clusters';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
 import type { StopRegistry } from '../../core/kube/StopRegistry';
 import { mapLimited } from '../../core/storage/runFiles/mapLimited';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
@@ -126,7 +127,7 @@ export async function listRunningActions(
 /** The runs that were launched before their connection became read-only. */
 function listReadOnlyRuns(workloads: readonly LiveWorkload[]): NotStopped[] {
   return workloads.filter(hasActiveRun).flatMap(({ store, resource }) => {
-    const connection = store.connections.get(resource.namespace);
+    const connection = getConnection(store, resource.namespace);
     const reason = describeReadOnly(connection, 'stop');
     return reason
       ? {

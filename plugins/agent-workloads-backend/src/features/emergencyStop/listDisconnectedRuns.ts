@@ -20,7 +20,8 @@ export async function listDisconnectedRuns(
     const { name: cluster } = store;
     for (const workload of await history.listUnfinishedNames(cluster)) {
       const { namespace, name } = workload;
-      if (store.watches(namespace) || !store.findPattern(namespace)) continue;
+      const { kind, pattern } = store.resolve(namespace, []);
+      if (kind === 'connected' || !pattern) continue;
       const records = await history.listUnfinished({ cluster, workload });
       const record = records.find(
         each =>

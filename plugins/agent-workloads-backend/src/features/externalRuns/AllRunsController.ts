@@ -1,6 +1,5 @@
 import { ForwardedError, stringifyError } from '@backstage/errors';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import { getNamespaceState } from '../../core/kube/getNamespaceState';
 import type { ObjectRef } from '../../core/kube/storedObjects';
 import { parseQueueKey, toQueueKey } from '../../core/reconciler/queueKeys';
 import {
@@ -217,13 +216,13 @@ export class AllRunsController {
       await new WatermarkStore(db).prune(
         store.clusterUid,
         before,
-        namespace => getNamespaceState(store, namespace) === 'unwatched',
+        namespace => store.resolve(namespace, []).kind === 'unmanaged',
       );
     return this.#requeueAfter(PRUNE_INTERVAL_MS);
   }
 
   readonly #isByPattern = (namespace: string): boolean =>
-    this.#store.connections.get(namespace)?.pattern !== undefined;
+    this.#store.resolve(namespace, []).pattern !== undefined;
 
   #requeueAfter(ms: number): Result {
     return {

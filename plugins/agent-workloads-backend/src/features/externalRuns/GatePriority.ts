@@ -4,7 +4,6 @@ import {
   needsWorkload,
 } from '../../core/domain/workload/externalRun';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import { isAwaitingAccess } from '../../core/kube/isAwaitingAccess';
 import type { ObjectRef } from '../../core/kube/storedObjects';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 
@@ -49,11 +48,10 @@ export class GatePriority {
   }
 
   #isAtGate(workflow: Workflow): boolean {
-    const { namespace } = workflow.metadata;
-    const connection = this.#store.connections.get(namespace);
-    if (isAwaitingAccess(this.#store, namespace)) return false;
+    const namespace = this.#store.resolve(workflow.metadata.namespace);
+    if (namespace.kind !== 'connected' || !namespace.isListed) return false;
     try {
-      return connection !== undefined && needsWorkload(workflow, connection);
+      return needsWorkload(workflow, namespace.connection);
     } catch {
       // The discovery logs a malformed Workflow.
       return false;

@@ -1,6 +1,7 @@
 import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { cleanUpWorkload } from '../cleanup';
 import type { RunLimits } from './limits';
@@ -33,8 +34,7 @@ export class RecordLimiter {
   add(namespace: string): void {
     this.#entries.set(namespace, {
       records: new RecordIndex(this.#store.workloads.list(namespace)),
-      isByPattern:
-        this.#store.connections.get(namespace)?.pattern !== undefined,
+      isByPattern: getConnection(this.#store, namespace)?.pattern !== undefined,
       sparedUntil: 0,
     });
   }

@@ -2,7 +2,8 @@ import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-work
 import type { Workflow } from '../../core/domain/argo/types';
 import { MAX_END_DELAY_MS } from '../../core/domain/workload/externalRun';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import { isAwaitingAccess } from '../../core/kube/isAwaitingAccess';
+import { listConnections } from '../../core/kube/namespaces/listNamespaces';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
 import type { ObjectRef } from '../../core/kube/storedObjects';
 import {
   WatermarkStore,
@@ -15,6 +16,7 @@ import { RunRecorder, type RecordResult, type RunSource } from './RunRecorder';
 
 /** Watermarks move in steps, so that most syncs change no row. */
 const WATERMARK_STEP_MS = 5 * 60_000;
+const RECORDED_KINDS = ['workloads', 'externalWorkflows'] as const;
 
 interface Options {
   limits: RunLimits;
@@ -65,10 +67,12 @@ export class RunRecorders {
 
   /** Opens the recorders that are missing. Returns false if one has to wait for its caches. */
   async open(): Promise<boolean> {
-    const missing = [...this.#store.connections.keys()].filter(
-      namespace =>
-        !this.#recorders.has(namespace) && this.#isAvailable(namespace),
-    );
+    const missing = listConnections(this.#store)
+      .map(({ namespace }) => namespace)
+      .filter(
+        namespace =>
+          !this.#recorders.has(namespace) && this.#isAvailable(namespace),
+      );
     const watermarks = await this.#loadWatermarks(
       missing.filter(namespace => this.#isReadable(namespace)),
     );
@@ -148,7 +152,7 @@ export class RunRecorders {
   }
 
   #openRecorder(namespace: string, watermark: Watermark): void {
-    const connection = this.#store.connections.get(namespace);
+    const connection = getConnection(this.#store, namespace);
     if (
       !connection ||
       this.#recorders.has(namespace) ||
@@ -181,18 +185,21 @@ export class RunRecorders {
   }
 
   #isAvailable(namespace: string): boolean {
+    const found = this.#store.resolve(namespace, RECORDED_KINDS);
+    // `onNamespaceChange` reports when a pattern's namespace is listed, so nothing has to poll for it.
     return (
-      this.#store.connections.get(namespace)?.showAllRuns === true &&
-      !isAwaitingAccess(this.#store, namespace)
+      found.kind === 'connected' &&
+      found.connection.showAllRuns === true &&
+      (found.isListed || !found.pattern)
     );
   }
 
   #isReadable(namespace: string): boolean {
-    const { workloads, externalWorkflows } = this.#store;
-    return [workloads, externalWorkflows].every(
-      cache =>
-        cache.hasSynced(namespace) && !cache.getNamespaceProblem(namespace),
+    const { isListed, problem } = this.#store.resolve(
+      namespace,
+      RECORDED_KINDS,
     );
+    return isListed && !problem;
   }
 
   #isBehind(namespace: string): boolean {

@@ -7,10 +7,10 @@ import {
   wasRetried,
 } from '../../core/domain/workload/externalRun';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import { isAwaitingAccess } from '../../core/kube/isAwaitingAccess';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
 import type { ObjectRef } from '../../core/kube/storedObjects';
-import { parseQueueKey, toQueueKey } from '../../core/reconciler/queueKeys';
-import { createControllerService } from '../../core/runtime/createControllerService';
+import { createObjectController } from '../../core/reconciler/createObjectController';
+import { parseQueueKey } from '../../core/reconciler/queueKeys';
 import type { Service } from '../../core/runtime/Service';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { createExternalWorkload } from './createExternalWorkload';
@@ -20,57 +20,42 @@ export function createDiscoveryController(
   services: CoreServices,
   store: ClusterStore,
 ): Service {
-  return createControllerService(
-    {
-      clock: services.clock,
-      concurrency: 4,
-      timeoutMs: 60_000,
-      reconcile: key => recordExternalRun(services, store, parseQueueKey(key)),
-      onError: (workflow, error) =>
-        services.logger.warn(
-          'Failed to create a workload for a suspended workflow',
-          {
-            cluster: store.name,
-            workflow,
-            error: stringifyError(error),
-          },
-        ),
-    },
-    enqueue => {
-      for (const { metadata } of store.externalWorkflows.list())
-        enqueue(toQueueKey(metadata));
-      return [
-        store.onNamespaceChange(namespace => {
-          for (const { metadata } of store.externalWorkflows.list(namespace))
-            enqueue(toQueueKey(metadata));
-        }),
-        store.externalWorkflows.onChange(({ metadata }, isDeleted) => {
-          if (!isDeleted) enqueue(toQueueKey(metadata));
-        }),
-        store.workloads.onChange(
-          ({ metadata: { namespace }, spec }, isDeleted) => {
-            const name = spec.orchestration.workflowRef?.name;
-            if (isDeleted && name) enqueue(toQueueKey({ namespace, name }));
-          },
-        ),
-      ];
-    },
-  );
+  return createObjectController(store, {
+    cache: store.externalWorkflows,
+    clock: services.clock,
+    concurrency: 4,
+    timeoutMs: 60_000,
+    reconcile: key => recordExternalRun(services, store, parseQueueKey(key)),
+    onError: (workflow, error) =>
+      services.logger.warn(
+        'Failed to create a workload for a suspended workflow',
+        {
+          cluster: store.name,
+          workflow,
+          error: stringifyError(error),
+        },
+      ),
+    watch: enqueue =>
+      store.workloads.onChange(
+        ({ metadata: { namespace }, spec }, isDeleted) => {
+          const name = spec.orchestration.workflowRef?.name;
+          if (isDeleted && name) enqueue({ namespace, name });
+        },
+      ),
+  });
 }
 
 async function recordExternalRun(
   services: CoreServices,
   store: ClusterStore,
   ref: ObjectRef,
-): Promise<{ requeueAt?: Date }> {
+): Promise<void> {
   const { namespace } = ref;
-  const connection = store.connections.get(namespace);
+  const connection = getConnection(store, namespace);
   const workflow = store.externalWorkflows.get(ref);
-  if (!connection || !workflow || isAwaitingAccess(store, namespace)) return {};
-  if (!store.workloads.hasSynced(namespace))
-    return { requeueAt: new Date(services.clock.now().getTime() + 1000) };
+  if (!connection || !workflow) return;
   const key = { namespace, name: getExternalWorkloadName(workflow.metadata) };
-  if (store.workloads.get(key)) return {};
+  if (store.workloads.get(key)) return;
   const isNeeded =
     needsWorkload(workflow, connection) ||
     (hasGateFromBeforeRetry(workflow, connection) &&
@@ -79,9 +64,8 @@ async function recordExternalRun(
         { ...key, cluster: store.name },
         workflow,
       )));
-  if (!isNeeded || !store.connections.has(namespace)) return {};
+  if (!isNeeded || !getConnection(store, namespace)) return;
   await createExternalWorkload(services, store, { workflow, connection });
-  return {};
 }
 
 /** True if the archive has this Workflow, but only from before its last retry. A short retry can end unseen. */

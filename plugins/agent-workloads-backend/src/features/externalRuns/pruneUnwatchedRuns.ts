@@ -1,5 +1,4 @@
 import { isExternalRun } from '../../core/domain/workload/externalRun';
-import { getNamespaceState } from '../../core/kube/getNamespaceState';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 
 /**
@@ -14,12 +13,8 @@ export async function pruneUnwatchedRuns(
   for (const { store } of clusterClients) {
     const { name: cluster } = store;
     for (const workload of await history.listUnfinishedNames(cluster)) {
-      const { namespace } = workload;
-      if (
-        store.findPattern(namespace) ||
-        getNamespaceState(store, namespace) !== 'unwatched'
-      )
-        continue;
+      const { kind, pattern } = store.resolve(workload.namespace, []);
+      if (kind !== 'unmanaged' || pattern) continue;
       for (const record of await history.listUnfinished({ cluster, workload }))
         if (isExternalRun(record) && new Date(record.createdAt) < before)
           await history.deleteUnfinished(record);

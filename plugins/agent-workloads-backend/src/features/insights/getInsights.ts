@@ -79,8 +79,8 @@ export async function getInsights(
     ...(merged.unknown > 0 && { unknownPullRequests: merged.unknown }),
     isPartial: !isDeepStrictEqual(filter, readable.filter),
     incomplete: [...context.clusters.values()].flatMap(cluster => {
-      const { name, workloads } = cluster;
-      const message = findClusterProblem(cluster, { workloads }, visible);
+      const { name } = cluster;
+      const message = findClusterProblem(cluster, ['workloads'], visible);
       return message && weeksAgo === 0 ? [{ cluster: name, message }] : [];
     }),
     total: toFigures(byDay.map(({ sums }) => sums)),

@@ -12,6 +12,7 @@ import { loadAttempt } from '../../core/api/workloads/readWorkloads';
 import { getLastEventTime } from '../../core/domain/argo/pods/KubeEvent';
 import { buildRunEvents } from '../../core/domain/run/buildRunEvents';
 import { listRunPods } from '../../core/domain/run/stepLog';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
 import type { EventTarget } from '../../core/kube/storedObjects';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 
@@ -43,7 +44,8 @@ export async function listRunEvents(
   const disclosure = getDisclosure(
     await services.permissions.authorize(credentials, CONTENT_PERMISSIONS),
     attempt.resource,
-    attempt.kind?.usesConnection ?? store.connections.has(ref.namespace),
+    attempt.kind?.usesConnection ??
+      getConnection(store, ref.namespace) !== undefined,
   );
   return buildRunEvents(own, { ...view, podNameFormat }, text =>
     mask.maskText(text),

@@ -21,6 +21,7 @@ import { loadAttempt } from '../../core/api/workloads/readWorkloads';
 import { readNodes } from '../../core/domain/argo/nodes/nodes';
 import { isInFolder } from '../../core/domain/run/RunArtifact';
 import { findTry, type StepTry } from '../../core/domain/run/stepLog';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
 import { takeLastLines } from '../../core/kube/TailStream';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
 import { ignoreNotFound } from '../../core/runtime/ignoreNotFound';
@@ -186,7 +187,8 @@ async function isStillInArgo(
   { nodeId }: StepTry,
 ): Promise<boolean> {
   const store = clusters.get(cluster);
-  if (!store?.connections.has(namespace) || !view.workflowName) return false;
+  if (!store || !getConnection(store, namespace) || !view.workflowName)
+    return false;
   const workflow = await store.readWorkflow({
     namespace,
     name: view.workflowName,

@@ -269,7 +269,7 @@ function registerLaunchWorkload(services: CoreServices): void {
       } as const;
       const store = services.clusters.get(cluster);
       const { kind } =
-        (store?.connections.has(namespace) &&
+        (store?.resolve(namespace, []).kind === 'connected' &&
           findPipelineTemplate(store, { namespace, pipeline })) ||
         {};
       const ref = {

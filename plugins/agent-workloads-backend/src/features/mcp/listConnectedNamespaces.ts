@@ -3,6 +3,7 @@ import type { Connection } from '../../core/domain/pipeline/connected/Connection
 import { findLauncherDenial } from '../../core/domain/pipeline/connected/launchers';
 import { hasAllWords, toSearchWords } from '../../core/domain/searchWords';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { listConnections } from '../../core/kube/namespaces/listNamespaces';
 import { listConnectedTemplates } from '../../core/kube/templates';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 
@@ -26,7 +27,7 @@ export function listConnectedNamespaces(
   const found = [...clusters.values()]
     .filter(({ name }) => name === (cluster ?? name))
     .flatMap(store =>
-      [...store.connections.values()]
+      listConnections(store)
         .filter(connection => visible.includes(connection))
         .map(connection => ({
           connection,

@@ -5,11 +5,11 @@ import {
   listNetworkWarnings,
   type NetworkPreview,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { assertNotConnected } from '../../core/api/inventory/assertNotConnected';
 import type { NamespaceRef } from '../../core/api/permissions/namespaceResource';
 import { getSharedValues } from '../../core/config/provisioningConfig';
 import { readNetworkSettings } from '../../core/domain/pipeline/network/isolation';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
+import { assertNotConnected } from '../../core/kube/namespaces/requireNamespace';
 import { findStoreWarning } from '../../core/storage/artifacts/selectStore';
 import type { CallContext } from '../../core/wiring/createCoreServices';
 import { tryRead } from './readEnvironmentNetwork';

@@ -4,11 +4,17 @@ import {
   type EnvironmentTrial,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { NotFoundError } from '@backstage/errors';
-import { assertNotConnected } from '../../core/api/inventory/assertNotConnected';
-import { assertNamespacesAllowed } from '../../core/api/permissions/NamespacePermissions';
+import {
+  assertNamespacesAllowed,
+  isAllowedIn,
+} from '../../core/api/permissions/NamespacePermissions';
 import type { NamespaceRef } from '../../core/api/permissions/namespaceResource';
 import { getSharedValues } from '../../core/config/provisioningConfig';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
+import {
+  requireNamespace,
+  assertNotConnected,
+} from '../../core/kube/namespaces/requireNamespace';
 import { findEnvironment } from '../../core/kube/templates';
 import { findStoreWarning } from '../../core/storage/artifacts/selectStore';
 import type { TrialRecord } from '../../core/storage/TrialStore';
@@ -36,8 +42,12 @@ async function openEnvironment(context: CallContext, ref: NamespaceRef) {
       testable: agentWorkloadManifestApplyPermission,
     },
   );
-  if (visible.includes(ref)) assertNotConnected(store, namespace);
-  if (!visible.includes(ref) || !findEnvironment(store, namespace))
+  const isVisible = isAllowedIn(visible, ref);
+  if (isVisible) {
+    assertNotConnected(store, namespace);
+    requireNamespace(store, namespace, 'read');
+  }
+  if (!isVisible || !findEnvironment(store, namespace))
     throw new NotFoundError(
       `There is no environment ${cluster}/${namespace}, or you don't have permission to view it`,
     );

@@ -6,7 +6,7 @@ import { toKubeTimestamp } from '../../core/domain/time';
 import { isShownCronWorkflow } from '../../core/domain/workload/externalRun';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { findCronProblem } from '../../core/kube/findCronProblem';
-import { getNamespaceState } from '../../core/kube/getNamespaceState';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
 import type { NotifierContext } from './NotifierContext';
 import { getCronSeriesKey } from './seriesKeys';
 
@@ -30,7 +30,7 @@ export class CronWorkflowTracker {
     const findings = new Map<string, Finding>();
     for (const cron of store.cronWorkflows.list()) {
       const { namespace, name } = cron.metadata;
-      const connection = store.connections.get(namespace);
+      const connection = getConnection(store, namespace);
       if (!connection || !isShownCronWorkflow(cron, connection)) continue;
       const problem = describeFailure(store, cron, now);
       if (problem === undefined) continue;
@@ -66,10 +66,8 @@ function describeFailure(
 ): string | undefined {
   const { namespace } = cron.metadata;
   const problem = isCronEnabled(cron) && findCronProblem(store, cron, now);
-  const isCurrent = () =>
-    getNamespaceState(store, namespace) === 'synced' &&
-    !store.cronWorkflows.getNamespaceProblem(namespace);
-  if (!problem || !isCurrent()) return undefined;
+  if (!problem || !store.resolve(namespace).isListed) return undefined;
+  if (store.resolve(namespace, ['cronWorkflows']).problem) return undefined;
   return `The CronWorkflow can't start runs. ${
     problem.isFromArgo ? "Open it for Argo's error" : problem.message
   }`;

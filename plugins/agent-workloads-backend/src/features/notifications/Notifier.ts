@@ -7,9 +7,10 @@ import { ServiceUnavailableError, stringifyError } from '@backstage/errors';
 import { computeDigest } from '../../core/domain/digest';
 import { isOnlyWatched } from '../../core/domain/workload/externalRun';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { listConnections } from '../../core/kube/namespaces/listNamespaces';
 import type { ObjectRef } from '../../core/kube/storedObjects';
+import { NamespacedController } from '../../core/reconciler/NamespacedController';
 import { parseQueueKey, toQueueKey } from '../../core/reconciler/queueKeys';
-import { Controller } from '../../core/runtime/Controller';
 import { raceWithSignal } from '../../core/runtime/raceWithSignal';
 import { BATCH_NAME_PREFIX } from './batchNotifications';
 import { BatchNotifier } from './BatchNotifier';
@@ -42,7 +43,7 @@ export class Notifier {
   readonly #store: ClusterStore;
   readonly #options: NotifierOptions;
   readonly #cronWorkflows = new CronWorkflowTracker();
-  #controller: Controller | undefined;
+  #controller: NamespacedController | undefined;
   #unsubscribe = () => {};
   #failing = false;
   #cancelResync = () => {};
@@ -53,7 +54,9 @@ export class Notifier {
   }
 
   start(): void {
-    const controller = new Controller({
+    const controller = new NamespacedController(this.#store, {
+      // It works from the archive, so it only has to know what a namespace is.
+      kinds: [],
       clock: this.#options.clock,
       concurrency: CONCURRENCY,
       timeoutMs: RECONCILE_TIMEOUT_MS,
@@ -64,8 +67,11 @@ export class Notifier {
     this.#unsubscribe = this.#followWorkloads(controller);
     controller.enqueue(PRUNE_KEY, 'low');
     controller.enqueue(OWNERS_KEY, 'low');
-    const { connections, patterns } = this.#store;
-    if ([...patterns, ...connections.values()].some(each => each.showAllRuns))
+    if (
+      [...this.#store.patterns, ...listConnections(this.#store)].some(
+        each => each.showAllRuns,
+      )
+    )
       controller.enqueue(CRON_KEY, 'low');
     controller.start();
     void this.#resync(controller);
@@ -77,7 +83,7 @@ export class Notifier {
     await this.#controller?.stop();
   }
 
-  #followWorkloads(controller: Controller): () => void {
+  #followWorkloads(controller: NamespacedController): () => void {
     const { workloads } = this.#store;
     const { clock } = this.#options;
     const enqueue = ({ metadata }: AgentWorkload, lane?: 'low') => {
@@ -117,7 +123,7 @@ export class Notifier {
   }
 
   /** Workloads may have been deleted while there was no leader. */
-  async #resync(controller: Controller): Promise<void> {
+  async #resync(controller: NamespacedController): Promise<void> {
     const { log, clock } = this.#options;
     try {
       // This throws if the Lease was won before the cluster's identity was read.

@@ -4,7 +4,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isImportedRun } from '../../core/domain/workload/externalRun';
 import { getProposalError } from '../../core/domain/workload/gates/invalidProposal';
-import { getNamespaceState } from '../../core/kube/getNamespaceState';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
 import type { ObjectRef } from '../../core/kube/storedObjects';
 import type { AttemptRecord } from '../../core/storage/history/records';
 import type { BatchRecord } from '../batches';
@@ -56,7 +56,7 @@ export async function notifyForWorkload(
     // Without this, a gate that is no longer in the archive, or no longer verifies, would stay open forever.
     const isOver = workload
       ? isLongFinished(workload, clock.now())
-      : workloads.hasSynced(ref.namespace);
+      : context.store.resolve(ref.namespace, ['workloads']).isListed;
     if (isOver && (run?.ended ?? true) && times.length === 0)
       await log.close(key, ref);
   }
@@ -71,7 +71,7 @@ async function trackLateEnd(
   const { store, options } = context;
   const { namespace, uid: workloadUid, labels } = workload.metadata;
   const isTracked =
-    store.connections.get(namespace)?.showAllRuns || labels?.[LABELS.schedule];
+    getConnection(store, namespace)?.showAllRuns || labels?.[LABELS.schedule];
   if (!isTracked || !isLongFinished(workload, options.clock.now())) return;
   const run = await options.history.get({
     clusterUid: store.clusterUid,
@@ -99,7 +99,7 @@ async function notifyForAttempt(
     // The archive only learns a little later that a workload was force-deleted.
     if (gate.state === 'Waiting' && !workloadExists(context, run)) {
       // In a disconnected namespace, it never does. Connecting it again reports its workloads as changed.
-      if (getNamespaceState(context.store, run.namespace) !== 'unwatched')
+      if (context.store.resolve(run.namespace, []).kind !== 'unmanaged')
         times.push(context.options.clock.now().getTime() + RETRY_INTERVAL_MS);
     } else if (gate.state === 'Waiting')
       times.push(

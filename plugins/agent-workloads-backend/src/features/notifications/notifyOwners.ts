@@ -1,4 +1,6 @@
 import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { listConnections } from '../../core/kube/namespaces/listNamespaces';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
 import type { AttemptRecord } from '../../core/storage/history/records';
 import {
   buildNotificationScope,
@@ -39,7 +41,7 @@ export async function notifyOwners(
   );
   for (const last of changed) {
     const run = last.run && (await history.get({ clusterUid, ...last.run }));
-    if (!store.watches(last.namespace)) continue;
+    if (!store.resolve(last.namespace, []).isListed) continue;
     const owner = run || !last.run ? findOwner(store, last, run) : undefined;
     if (owner)
       await deliverNotification(
@@ -53,14 +55,13 @@ export async function notifyOwners(
   return changed.length === SERIES_PAGE_SIZE;
 }
 
-function listTrackedNamespaces({
-  connections,
-  schedules,
-}: ClusterStore): string[] {
-  const showingAll = [...connections.values()].filter(
+function listTrackedNamespaces(store: ClusterStore): string[] {
+  const showingAll = listConnections(store).filter(
     ({ showAllRuns }) => showAllRuns,
   );
-  const withSchedule = schedules.cache.list().map(({ metadata }) => metadata);
+  const withSchedule = store.schedules.cache
+    .list()
+    .map(({ metadata }) => metadata);
   return [
     ...new Set(
       [...showingAll, ...withSchedule].map(({ namespace }) => namespace),
@@ -74,7 +75,7 @@ function findOwner(
   { namespace, series, isFailing }: RunSeries,
   run: AttemptRecord | undefined,
 ): string | undefined {
-  const connection = store.connections.get(namespace);
+  const connection = getConnection(store, namespace);
   if (!connection)
     return run?.schedule ? findScheduleOwner(store, run) : undefined;
   const owner = connection.owner.toLowerCase();

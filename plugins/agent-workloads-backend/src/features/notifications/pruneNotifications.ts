@@ -29,7 +29,7 @@ export async function pruneNotifications(
       .map(({ metadata }) => metadata.namespace),
   );
   await log.prune(store.clusterUid, before, (ref, content) => {
-    if (workloads.getNamespaceProblem(ref.namespace)) return true;
+    if (store.resolve(ref.namespace, ['workloads']).problem) return true;
     if (content === BLOCKED_CONTENT && withBlockedBatch.has(ref.namespace))
       return true;
     const workload = workloads.get(ref);

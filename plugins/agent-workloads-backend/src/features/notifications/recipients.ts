@@ -6,6 +6,7 @@ import { getCurrentApprovers } from '../../core/domain/gate/deadlines';
 import { listPendingApprovers } from '../../core/domain/gate/evaluateGate';
 import type { TemplateName } from '../../core/domain/pipeline/connected/listedTemplates';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
 import { createTemplateLookup } from '../../core/kube/templates';
 import type { AttemptRecord } from '../../core/storage/history/records';
 
@@ -32,7 +33,7 @@ export function findScheduleOwner(
     pipeline,
   }: { namespace: string; owner?: string; pipeline: TemplateName },
 ): string | undefined {
-  if (owner && !store.connections.has(namespace)) return owner.toLowerCase();
+  if (owner && !getConnection(store, namespace)) return owner.toLowerCase();
   const lookup = createTemplateLookup(store, namespace);
   const template = lookup(
     pipeline.name,

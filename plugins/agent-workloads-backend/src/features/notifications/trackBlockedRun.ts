@@ -1,6 +1,7 @@
 import { toKubeTimestamp } from '../../core/domain/time';
 import { findBlockerOtherThanLock } from '../../core/domain/workload/blockedStep';
 import { isExternalRun } from '../../core/domain/workload/externalRun';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
 import type { AttemptRecord } from '../../core/storage/history/records';
 import { buildNotificationScope } from './gateNotifications';
 import type { SentNotification } from './NotificationStore';
@@ -24,7 +25,7 @@ export async function trackBlockedRun(
 ): Promise<number[]> {
   const { store, options } = context;
   const { clusterUid, workloadUid, attempt, namespace } = run;
-  const connection = store.connections.get(namespace);
+  const connection = getConnection(store, namespace);
   if (!isExternalRun(run) || !connection?.showAllRuns) return [];
   if (!run.ended && !workloadExists(context, run)) return [];
   const scope = buildNotificationScope(

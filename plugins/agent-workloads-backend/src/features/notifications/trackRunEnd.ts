@@ -4,6 +4,7 @@ import { getProposalError } from '../../core/domain/workload/gates/invalidPropos
 import { computeStanding } from '../../core/domain/workload/standing';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { findCronProblem } from '../../core/kube/findCronProblem';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
 import type { AttemptRecord } from '../../core/storage/history/records';
 import type { NotifierContext } from './NotifierContext';
 import { getRunSeriesKey } from './seriesKeys';
@@ -15,7 +16,7 @@ export async function trackRunEnd(
 ): Promise<void> {
   const { store, options } = context;
   const { clusterUid, workloadUid, attempt, namespace, finishedAt } = run;
-  const connection = store.connections.get(namespace);
+  const connection = getConnection(store, namespace);
   if (!run.ended || !finishedAt || !(connection?.showAllRuns || run.schedule))
     return;
   const outcome = await assessEnd(context, run);
@@ -78,7 +79,7 @@ function wasReplaced(store: ClusterStore, run: AttemptRecord): boolean {
   if (schedule) return status.stopRequest?.by === `the schedule ${schedule}`;
   if (!isExternalRun(run) || !trigger?.cronWorkflow || status.stopRequest)
     return false;
-  return store.cronWorkflows.hasSynced(run.namespace)
+  return store.resolve(run.namespace, ['cronWorkflows']).isListed
     ? findCronWorkflow(store, run)?.spec?.concurrencyPolicy === 'Replace'
     : true;
 }

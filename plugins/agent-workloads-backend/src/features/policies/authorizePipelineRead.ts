@@ -4,11 +4,17 @@ import {
   agentWorkloadPipelineGovernPermission,
   type PolicyDraft,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { assertNotConnected } from '../../core/api/inventory/assertNotConnected';
-import type { AllowedNamespaces } from '../../core/api/permissions/NamespacePermissions';
+import {
+  type AllowedNamespaces,
+  isAllowedIn,
+} from '../../core/api/permissions/NamespacePermissions';
 import type { CallOptions } from '../../core/api/workloads/CallerResolver';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
+import {
+  requireNamespace,
+  assertNotConnected,
+} from '../../core/kube/namespaces/requireNamespace';
 import {
   getPolicyFileNames,
   type PipelineKey,
@@ -49,12 +55,15 @@ export async function authorizePipelineRead(
       editable: agentWorkloadPipelineGovernPermission,
     },
   );
-  if (visible.includes({ cluster, namespace }))
+  const isVisible = isAllowedIn(visible, { cluster, namespace });
+  if (isVisible) {
     assertNotConnected(store, namespace, 'keep policies for pipelines');
+    requireNamespace(store, namespace, 'read');
+  }
   const exists =
     store.templates.get({ namespace, name }) ??
     store.clusterTemplates?.get({ namespace: '', name });
-  if (!visible.includes({ cluster, namespace }) || !exists) {
+  if (!isVisible || !exists) {
     throw new NotFoundError(
       `There is no pipeline ${name} in the namespace ${namespace}`,
     );

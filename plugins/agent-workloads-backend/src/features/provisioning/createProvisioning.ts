@@ -1,4 +1,5 @@
 import { NotImplementedError } from '@backstage/errors';
+import { assertNotConnected } from '../../core/kube/namespaces/requireNamespace';
 import {
   type LastManifests,
   LastManifestStore,
@@ -6,7 +7,6 @@ import {
 import type { SharedValues } from './environments/separatePlatformValues';
 import { EnvironmentRemover } from './environments/EnvironmentRemover';
 import { Provisioner, type ProvisionerOptions } from './apply/Provisioner';
-import { assertNotConnected } from '../../core/api/inventory/assertNotConnected';
 import type { ClusterObjects } from '../../core/kube/ClusterObjects';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
 import type {

@@ -69,12 +69,15 @@ export class WebhookDispatcher {
     const controller = this.#controller;
     controller.start();
     this.#ends = [
-      ...[...clusters.values()].map(({ workloads }) =>
-        workloads.onChange(({ metadata: { namespace, name, annotations } }) => {
-          if (annotations?.[ANNOTATIONS.launchId] !== name) return;
-          if (workloads.hasSynced(namespace)) controller.enqueue(name);
-          else void this.#enqueueIfPending(name);
-        }),
+      ...[...clusters.values()].map(store =>
+        store.workloads.onChange(
+          ({ metadata: { namespace, name, annotations } }) => {
+            if (annotations?.[ANNOTATIONS.launchId] !== name) return;
+            if (store.resolve(namespace, ['workloads']).isListed)
+              controller.enqueue(name);
+            else void this.#enqueueIfPending(name);
+          },
+        ),
       ),
       repeat(clock, POLL_INTERVAL_MS, () =>
         execution.requests.listDueWebhooks(clock.now()).then(

@@ -12,7 +12,6 @@ import {
 import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import { ConflictError, InputError, NotAllowedError } from '@backstage/errors';
 import { NotAdmittedError } from '../../core/admission/admission';
-import { assertNotConnected } from '../../core/api/inventory/assertNotConnected';
 import { computeLaunchId } from '../../core/api/workloads/buildLaunchSpec';
 import type { Person } from '../../core/api/workloads/CallerResolver';
 import { createWorkload } from '../../core/api/workloads/createWorkload';
@@ -32,7 +31,11 @@ import type { Problem } from '../../core/domain/pipeline/problem';
 import { listRepeatedSpecs } from '../../core/domain/workload/launch/listRepeatedSpecs';
 import { areSpecsEquivalent } from '../../core/domain/workload/spec';
 import { resolveActionDescriptors } from '../../core/execution/resolveActionDescriptors';
-import { assertCacheSynced, getClusterOrThrow } from '../../core/kube/Clusters';
+import { getClusterOrThrow } from '../../core/kube/Clusters';
+import {
+  requireNamespace,
+  assertNotConnected,
+} from '../../core/kube/namespaces/requireNamespace';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
 import type { StoredRequest } from '../../core/storage/RequestStore';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
@@ -366,7 +369,7 @@ async function getPipeline(
     [{ cluster, namespace }],
   );
   assertNotConnected(store, namespace, 'create approval requests');
-  assertCacheSynced(store, namespace);
+  requireNamespace(store, namespace, 'read');
   const pipeline = store.templates.get({ namespace, name });
   if (!pipeline)
     throw new InputError(

@@ -4,6 +4,7 @@ import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
 import { hasFailed } from '../../core/domain/argo/nodes/hasFailed';
 import type { NodeReset } from '../../core/domain/argo/nodes/resetNodes';
 import { getErrorMessage } from '../../core/domain/text';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
 import type { AttemptRecord } from '../../core/storage/history/records';
 import { mapLimited } from '../../core/storage/runFiles/mapLimited';
@@ -26,7 +27,7 @@ export async function keepFailedLogs(
   if (!found) return replaced;
   const snapshot = limitToConnection(
     found,
-    store.connections.get(resource.namespace),
+    getConnection(store, resource.namespace),
   );
   const ids = snapshot.view.nodes
     .filter(step => removed.has(step.id) && step.type === 'Pod')

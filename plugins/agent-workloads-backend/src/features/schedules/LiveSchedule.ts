@@ -13,6 +13,7 @@ import {
 } from '../../core/domain/workload/seals/schedule';
 import type { Sealer } from '../../core/domain/workload/seals/Sealer';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
 import { createTemplateLookup } from '../../core/kube/templates';
 import type { ScheduledPipeline } from './resolveScheduledSpec';
 
@@ -42,7 +43,7 @@ export function toLiveSchedule(
       name,
       // As for its runs, the namespace's owner replaces the one in the schedule.
       owner:
-        store.connections.get(namespace)?.owner.toLowerCase() ??
+        getConnection(store, namespace)?.owner.toLowerCase() ??
         summarizeWorkloadTemplate(schedule).owner,
       requester: requester?.by,
     },
@@ -61,7 +62,7 @@ export function findScheduledPipeline(
     pipeline,
     isClusterWide,
   );
-  return { template, settings, connection: store.connections.get(namespace) };
+  return { template, settings, connection: getConnection(store, namespace) };
 }
 
 /** The template that a schedule launches, whether or not it exists. */

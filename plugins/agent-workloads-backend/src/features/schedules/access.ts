@@ -1,4 +1,4 @@
-import { ConflictError, ServiceUnavailableError } from '@backstage/errors';
+import { ConflictError } from '@backstage/errors';
 import {
   agentWorkloadCreatePermission,
   agentWorkloadReadPermission,
@@ -18,6 +18,11 @@ import { findLauncherDenial } from '../../core/domain/pipeline/connected/launche
 import { describeReadOnly } from '../../core/domain/pipeline/connected/readOnly';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
+import {
+  requireNamespace,
+  findWriteRefusal,
+} from '../../core/kube/namespaces/requireNamespace';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
 import type { CallContext } from '../../core/wiring/createCoreServices';
 import {
   getScheduledTemplateName,
@@ -43,10 +48,10 @@ export async function readSchedule(
   ref: WorkloadRef,
 ): Promise<StoredSchedule> {
   const store = getClusterOrThrow(clusters, ref.cluster);
-  if (store.writeProblem) throw new ServiceUnavailableError(store.writeProblem);
-  const schedule = store.watches(ref.namespace)
-    ? await store.schedules.read(ref)
-    : undefined;
+  requireNamespace(store, ref.namespace, 'write', {
+    notFound: () => scheduleNotFoundError(ref),
+  });
+  const schedule = await store.schedules.read(ref);
   if (!schedule) throw scheduleNotFoundError(ref);
   const { resource } = toLiveSchedule(sealer, store, schedule);
   const { readable } = await permissions.authorize(credentials, {
@@ -104,7 +109,8 @@ export function getScheduleDenials(
   { person, schedulable, launchable }: SchedulePermissions,
 ): ScheduleView['refusals'] {
   const reason = (allowed: AllowedNamespaces, permission: Permission) => {
-    if (store.writeProblem) return store.writeProblem;
+    const refusal = findWriteRefusal(store, resource.namespace);
+    if (refusal) return refusal.message;
     if (!person) return USER_REQUIRED_MESSAGE;
     if (!allowed.includes(resource))
       return `You need the permission ${permission.name} in this namespace`;
@@ -113,7 +119,7 @@ export function getScheduleDenials(
       : undefined;
   };
   const remove = reason(schedulable, agentWorkloadSchedulePermission);
-  const connection = store.connections.get(resource.namespace);
+  const connection = getConnection(store, resource.namespace);
   const run =
     reason(launchable, agentWorkloadCreatePermission) ??
     describeReadOnly(connection, 'launch') ??

@@ -1,9 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import {
-  ConflictError,
-  InputError,
-  ServiceUnavailableError,
-} from '@backstage/errors';
+import { ConflictError, InputError } from '@backstage/errors';
 import {
   ANNOTATIONS,
   validateScheduleName,
@@ -13,6 +9,8 @@ import {
   type ScheduleChange,
   type ScheduleRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
 import { findTimingProblem } from './planSchedule';
 import { isOutsideEnvironment } from '../../core/api/masking/createRunMask';
 import { keepHiddenValues } from '../../core/api/masking/maskParameters';
@@ -106,8 +104,10 @@ export async function createSchedule(
   const { store, workload, requestedSpec, problems, warnings } = prepared;
   assertValid(validateScheduleName(name));
   assertValid(findTimingProblem(timing));
-  const problem = store.schedules.cache.getNamespaceProblem(namespace);
-  if (problem) throw new ServiceUnavailableError(problem);
+  requireNamespace(store, namespace, 'read', {
+    kinds: ['schedules'],
+    mustBeCurrent: true,
+  });
   const spec = { ...timing, workloadTemplate: { spec: requestedSpec } };
   const requestedBy = sealScheduleRequester(sealer, {
     clusterUid: store.clusterUid,
@@ -200,7 +200,7 @@ export async function updateSchedule(
       await assertLauncher(
         context,
         context.credentials,
-        store.connections.get(ref.namespace),
+        getConnection(store, ref.namespace),
         getScheduledTemplateName(schedule),
       );
     assertValid(findTimingProblem(timing));

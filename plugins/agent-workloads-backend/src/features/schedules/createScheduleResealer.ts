@@ -1,6 +1,5 @@
 import { stringifyError } from '@backstage/errors';
 import { resealSchedule } from '../../core/domain/workload/seals/schedule';
-import { isAwaitingAccess } from '../../core/kube/isAwaitingAccess';
 import type { ObjectRef } from '../../core/kube/storedObjects';
 import { toQueueKey } from '../../core/reconciler/queueKeys';
 import { repeat } from '../../core/runtime/repeat';
@@ -27,7 +26,8 @@ export function createScheduleResealer(ports: ScheduleDependencies): Service {
 async function resealAll(ports: ScheduleDependencies): Promise<void> {
   const { store, sealer, logger } = ports;
   for (const cached of store.schedules.cache.list()) {
-    if (isAwaitingAccess(store, cached.metadata.namespace)) continue;
+    if (!store.resolve(cached.metadata.namespace, ['schedules']).isListed)
+      continue;
     const meta = { cluster: store.name, schedule: toQueueKey(cached.metadata) };
     try {
       if (

@@ -10,6 +10,7 @@ import {
 } from '../../core/domain/pipeline/connected/preflightConnected';
 import { checkParameters } from '../../core/domain/pipeline/preflightParameters';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
 import {
   createTemplateLookup,
   findEnvironment,
@@ -33,7 +34,7 @@ export function findParameterProblem(
       ([, value]) => typeof value !== 'string',
     ) ?? [];
   if (unquoted) return `${unquoted} must be a string. Put its value in quotes`;
-  const connection = store.connections.get(metadata.namespace);
+  const connection = getConnection(store, metadata.namespace);
   const [problem] = connection
     ? [
         ...checkConnectedSpec(connection, {

@@ -7,7 +7,6 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ForwardedError, InputError } from '@backstage/errors';
 import { createWorkload } from '../../core/api/workloads/createWorkload';
-import { assertNotBeingRemoved } from '../../core/api/workloads/prepareLaunch';
 import {
   assertNoProblems,
   validateRunStart,
@@ -16,6 +15,7 @@ import type { NewCondition } from '../../core/domain/workload/conditions';
 import { getScheduledTime } from '../../core/domain/workload/launch/scheduledNames';
 import { sealScheduledBy } from '../../core/domain/workload/seals/scheduledBy';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { findScheduledPipeline, toLiveSchedule } from './LiveSchedule';
@@ -57,7 +57,7 @@ export async function createScheduledWorkload(
   const { namespace } = schedule.metadata;
   const labels = { [LABELS.schedule]: schedule.metadata.name };
   const metadata = { namespace, name, labels, annotations };
-  assertNotBeingRemoved(store, namespace);
+  requireNamespace(store, namespace, 'launch');
   const problem = findDefaultsProblem(schedule);
   if (problem) throw new InputError(problem);
   // It is read once, so that a pipeline that appears meanwhile can't run without its defaults.

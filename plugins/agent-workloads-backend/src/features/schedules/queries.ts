@@ -26,6 +26,7 @@ import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
 import { paginateRows } from '../../core/api/workloads/paginateRows';
 import { getScheduledTime } from '../../core/domain/workload/launch/scheduledNames';
 import { getClusterOrThrow, type Clusters } from '../../core/kube/Clusters';
+import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
 import type { CallContext } from '../../core/wiring/createCoreServices';
 import {
   toScheduleDetail,
@@ -79,13 +80,13 @@ export async function getSchedule(
   const { clusters, sealer } = context;
   const store = getClusterOrThrow(clusters, ref.cluster);
   const viewer = await resolveViewer(context);
-  const { cache } = store.schedules;
+  requireNamespace(store, ref.namespace, 'read', {
+    kinds: [],
+    notFound: () => scheduleNotFoundError(ref),
+  });
   // A new one may not be in the cache yet.
   const schedule =
-    cache.get(ref) ??
-    (store.watches(ref.namespace)
-      ? await store.schedules.read(ref)
-      : undefined);
+    store.schedules.cache.get(ref) ?? (await store.schedules.read(ref));
   const entry = schedule && toLiveSchedule(sealer, store, schedule);
   if (!entry || !viewer.readable.includes(entry.resource))
     throw scheduleNotFoundError(ref);
@@ -195,11 +196,10 @@ function findScheduleGaps(
       ({ name }) => filter.cluster === undefined || name === filter.cluster,
     )
     .flatMap(store => {
-      const watched = { schedules: store.schedules.cache };
       const cluster = store.name;
-      const message = findClusterProblem(store, watched, visible);
+      const message = findClusterProblem(store, ['schedules'], visible);
       if (message !== undefined) return [{ cluster, message }];
-      const gaps = findNamespaceGaps(store, watched, visible);
+      const gaps = findNamespaceGaps(store, ['schedules'], visible);
       // An old installation is the same problem in all namespaces.
       const messages = new Set(gaps.map(gap => gap.message));
       const [only] = messages;

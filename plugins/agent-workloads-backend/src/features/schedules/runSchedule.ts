@@ -6,11 +6,11 @@ import {
   type AgentWorkload,
   type ScheduleChange,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
 import { isRunning } from './planSchedule';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
 import { computeLaunchId } from '../../core/api/workloads/buildLaunchSpec';
 import type { LaunchedWorkload } from '../../core/api/workloads/launchWorkload';
-import { assertNotBeingRemoved } from '../../core/api/workloads/prepareLaunch';
 import { toKubeTimestamp } from '../../core/domain/time';
 import {
   getNextMinute,
@@ -76,7 +76,7 @@ export async function runSchedule(
     // Another replica may have launched it for the same click, and the cache does not have it yet.
     if (isRepeated(existing)) return { store, workload: existing, person };
     // In an environment that is being removed, waiting does not help.
-    assertNotBeingRemoved(store, namespace);
+    requireNamespace(store, namespace, 'launch');
     // The key is optional, so this can be a client's retry.
     if (isRunning(existing)) return { store, workload: existing, person };
     throw duplicateRunError(name, now);

@@ -18,6 +18,8 @@ import { summarizeRunWait } from '../../core/api/workloads/showRunWait';
 import { truncateObjective } from '../../core/api/workloads/workloadViews';
 import { describeReadOnly } from '../../core/domain/pipeline/connected/readOnly';
 import { toKubeTimestamp } from '../../core/domain/time';
+import { findWriteRefusal } from '../../core/kube/namespaces/requireNamespace';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
 import {
   createTemplateLookup,
   describeUnreadableTemplates,
@@ -77,7 +79,7 @@ export function toScheduleSummary(
   );
   const timingProblem = findTimingProblem(spec);
   const problem =
-    describeReadOnly(store.connections.get(resource.namespace), 'launch') ??
+    describeReadOnly(getConnection(store, resource.namespace), 'launch') ??
     timingProblem ??
     findDefaultsProblem(schedule) ??
     findPipelineProblem(live) ??
@@ -178,11 +180,10 @@ function findPipelineProblem({
     kind: isClusterWide ? 'ClusterWorkflowTemplate' : 'WorkflowTemplate',
   });
   if (readProblem) return readProblem;
-  const isSynced = isClusterWide
-    ? getClusterTemplates(store, namespace)?.synced
-    : store.templates.hasSynced(namespace);
-  if (!pipeline || !isSynced || !store.environments.hasSynced(namespace))
-    return undefined;
+  const { isListed } = store.resolve(namespace, ['templates', 'environments']);
+  const isKnown =
+    !isClusterWide || getClusterTemplates(store, namespace)?.synced;
+  if (!pipeline || !isListed || !isKnown) return undefined;
   const template = createTemplateLookup(store, namespace)(
     pipeline,
     isClusterWide,
@@ -207,7 +208,7 @@ function findLaunchProblem({
       type === LAUNCHED_CONDITION && observedGeneration === metadata.generation,
   );
   return (
-    store.writeProblem ??
+    findWriteRefusal(store, metadata.namespace)?.message ??
     (launched?.status === 'False' ? launched.message : undefined)
   );
 }

@@ -6,8 +6,8 @@ import {
   outlineGates,
   outlineStart,
 } from '../../core/domain/rules/approval/previewApprovalRules';
-import { assertCacheSynced } from '../../core/kube/Clusters';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
 import {
   createTemplateLookup,
   getClusterTemplates,
@@ -27,7 +27,7 @@ export async function checkApprovalRules(context: {
   const { services, store, connection } = context;
   const { namespace, approvalRules } = connection;
   if (approvalRules.length === 0) return [];
-  assertCacheSynced(store, namespace);
+  requireNamespace(store, namespace, 'read');
   const lookup = createTemplateLookup(store, namespace);
   const launched = listRunsAsTemplates(store.workflows, namespace);
   const gates = [

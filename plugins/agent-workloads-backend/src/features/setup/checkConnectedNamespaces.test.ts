@@ -112,10 +112,10 @@ it("says that it couldn't check for write access if that review fails", async ()
 it("only warns of an older role that can't read CronWorkflows, and only with showAllRuns", async () => {
   const listFindings = async (showAllRuns: boolean) => {
     const { store, check } = aSetup({ showAllRuns }, /cronworkflows/);
-    store.cronWorkflows.unlisted.set(
-      'demo',
-      "The backend isn't allowed to read CronWorkflows",
-    );
+    store.cronWorkflows.unlisted.set('demo', {
+      reason: 'Forbidden',
+      message: 'forbidden',
+    });
     return (await check()).filter(line => !line.healthy || line.warning);
   };
   expect(await listFindings(false)).toEqual([]);

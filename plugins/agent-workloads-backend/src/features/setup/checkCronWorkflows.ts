@@ -5,15 +5,15 @@ import { getConnectionRole } from './checkRbac';
 
 /** Everything else works without CronWorkflows, so an older role only gets a warning. */
 export function checkCronWorkflows(
-  { cronWorkflows }: ClusterStore,
+  store: ClusterStore,
   { namespace, pattern, showAllRuns, readOnly }: Connection,
 ): SetupLine[] {
-  const problem = showAllRuns && cronWorkflows.getNamespaceProblem(namespace);
-  if (!problem || problem === 'not listed yet') return [];
+  const { problem } = store.resolve(namespace, ['cronWorkflows']);
+  if (!showAllRuns || !problem || problem.reason === 'NotListed') return [];
   const role = pattern
     ? 'agent-workloads-portal-patterns'
     : getConnectionRole({ readOnly });
-  const isRefused = problem.includes("isn't allowed");
+  const isRefused = problem.reason === 'Forbidden';
   return [
     {
       what: "The backend can't read CronWorkflows",
@@ -22,7 +22,7 @@ export function checkCronWorkflows(
       reason: `They are missing under Schedules, and nobody is told when one starts no runs. ${
         isRefused
           ? `The ClusterRole ${role} needs list and watch on cronworkflows.argoproj.io. No restart is needed`
-          : problem.replace(/^Error: /, '')
+          : problem.message.replace(/^Error: /, '')
       }`,
       ...(isRefused && {
         cure: [

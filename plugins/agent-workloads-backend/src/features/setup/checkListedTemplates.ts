@@ -13,8 +13,8 @@ import {
   listTemplateParameters,
 } from '../../core/domain/pipeline/connected/templateParameters';
 import { getErrorMessage } from '../../core/domain/text';
-import { assertCacheSynced } from '../../core/kube/Clusters';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
 import {
   createTemplateLookup,
   describeUnreadableTemplates,
@@ -41,7 +41,7 @@ export async function checkListedTemplates(
   const { store, connection } = context;
   if (connection.templates.length === 0) return [];
   // A template that the backend can't read must not be reported as missing.
-  assertCacheSynced(store, connection.namespace);
+  requireNamespace(store, connection.namespace, 'read');
   const unreadable = describeUnreadableTemplates(store, connection.namespace);
   const byEntry = new Map<TemplateEntry, WorkflowTemplate[]>(
     connection.templates

@@ -11,7 +11,6 @@ import {
 import { getErrorMessage } from '../../core/domain/text';
 import type { ApiServerFetch } from '../../core/kube/ApiServerFetch';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import { getNamespaceState } from '../../core/kube/getNamespaceState';
 import type { PatternStatus } from '../../core/kube/patterns/PatternStatus';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { skippedCheck } from '../provisioning';
@@ -73,7 +72,7 @@ async function checkPattern(
     .flatMap(({ metadata }) => store.connections.get(metadata.name) ?? [])
     .filter(connection => connection.pattern === name);
   const sample = connected
-    .filter(({ namespace }) => getNamespaceState(store, namespace) === 'synced')
+    .filter(({ namespace }) => store.resolve(namespace).isListed)
     .slice(0, MAX_NAMESPACES);
   const findings = await Promise.all(
     sample.map((connection, index) =>

@@ -3,8 +3,8 @@ import {
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getErrorMessage } from '../../core/domain/text';
-import { assertCacheSynced } from '../../core/kube/Clusters';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
 import { getPolicyFileNames } from '../../core/policy/findPolicy';
 import { listMissingPipelines } from '../../core/policy/OrphanedPolicies';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
@@ -23,7 +23,7 @@ export async function checkPipelinePolicies(
     try {
       const policies = await store.readPolicies(namespace);
       // A pipeline that the backend can't read must not be reported as deleted.
-      assertCacheSynced(store, namespace);
+      requireNamespace(store, namespace, 'read');
       const files = listMissingPipelines(store, namespace, policies).map(
         name => getPolicyFileNames(name).text,
       );

@@ -11,7 +11,6 @@ import type { Person } from '../../core/api/workloads/CallerResolver';
 import { getErrorMessage } from '../../core/domain/text';
 import type { ClusterObjects } from '../../core/kube/ClusterObjects';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import { getNamespaceState } from '../../core/kube/getNamespaceState';
 import { KINDS } from '../../core/kube/kinds';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import type { Cluster } from '../../core/wiring/edges';
@@ -235,9 +234,7 @@ async function checkConnection(
       kubectl: 'kubectl',
       namespaces: watchesAll ? [] : namespaces.slice(0, MAX_ENVIRONMENTS),
       connected: [...connections.keys()].filter(
-        name =>
-          getNamespaceState(store, name) === 'synced' ||
-          !store.findPattern(name),
+        name => store.resolve(name).isListed || !store.findPattern(name),
       ),
       onlyConnected:
         !watchesAll && namespaces.length === 0 && hasConnections(store),

@@ -1,6 +1,7 @@
 import type { Gap } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Clusters } from '../../kube/Clusters';
-import { findWorkloadGaps, getWatchedCaches } from '../inventory/cacheGaps';
+import { findKnownConnection } from '../../kube/namespaces/getConnection';
+import { findWorkloadGaps, WATCHED_KINDS } from '../inventory/cacheGaps';
 import { summarizeGaps } from '../inventory/patternGaps';
 import { type AllowedNamespaces, toNamespaceRef } from '../permissions';
 import type { ScopeQuery } from './entityScope';
@@ -15,14 +16,14 @@ export function findEntityGaps(
   found: ReadonlyArray<{ cluster: string; namespace: string }>,
   visible: AllowedNamespaces,
 ): Gap[] {
-  const gaps = findWorkloadGaps(clusters, visible, getWatchedCaches).filter(
-    gap => queries.some(query => mayReach(query, gap)),
+  const gaps = findWorkloadGaps(clusters, visible, WATCHED_KINDS).filter(gap =>
+    queries.some(query => mayReach(query, gap)),
   );
   const used = new Set(found.map(toNamespaceRef));
   const concerning = gaps.filter(({ cluster, namespace }) => {
     if (!namespace || used.has(toNamespaceRef({ cluster, namespace })))
       return true;
-    const owner = clusters.get(cluster)?.connections.get(namespace)?.owner;
+    const owner = findKnownConnection(clusters, { cluster, namespace })?.owner;
     return queries.some(
       query =>
         query.namespace === namespace ||

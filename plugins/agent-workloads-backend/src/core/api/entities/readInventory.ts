@@ -1,4 +1,5 @@
 import type { Clusters } from '../../kube/Clusters';
+import { getConnection } from '../../kube/namespaces/getConnection';
 import { findEnvironment } from '../../kube/templates';
 import { findPipelines, type PipelineCaller } from '../inventory/findPipelines';
 import { readCatalogMetadata } from '../inventory/readCatalogMetadata';
@@ -19,7 +20,7 @@ export function readInventory(
   const pipelines = findPipelines(clusters, {}, caller).map(
     ({ store, namespace, template: { metadata } }) => {
       const ref = { cluster: store.name, namespace, name: metadata.name };
-      const connection = store.connections.get(namespace);
+      const connection = getConnection(store, namespace);
       if (connection) return { ...ref, owner: connection.owner };
       const environment = findEnvironment(store, namespace)?.metadata ?? {};
       const { owner } = readCatalogMetadata(environment);

@@ -12,6 +12,7 @@ import {
   type Selection,
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { getConnection } from '../../kube/namespaces/getConnection';
 import {
   assertCanReadArtifacts,
   getRunFiles,
@@ -211,9 +212,7 @@ async function checkDecision(
   request: DecisionRequest,
 ): Promise<boolean> {
   const { workload, gate } = pending;
-  const connection = workload.store.connections.get(
-    workload.resource.namespace,
-  );
+  const connection = getConnection(workload.store, workload.resource.namespace);
   const readOnly = describeReadOnly(connection, 'decide');
   if (readOnly) throw new ConflictError(readOnly);
   checkRecordLimit(workload.stored, request);

@@ -85,9 +85,9 @@ export async function listDecidedGates(
       const resource = { ...ref, owner, requester };
       if (!readable.includes(resource)) continue;
       // Older releases didn't mark the gates of a connected namespace.
+      const found = context.clusters.get(cluster)?.resolve(namespace, []);
       const isConnected =
-        gate.isConnected ??
-        context.clusters.get(cluster)?.connections.has(namespace);
+        gate.isConnected ?? (found?.kind === 'connected' || found?.pattern);
       const disclosure = getDisclosure(access, resource, Boolean(isConnected));
       items.push({
         ...ref,

@@ -1,4 +1,5 @@
 import { showsRunsOf } from '../../domain/workload/externalRun';
+import { getConnection } from '../../kube/namespaces/getConnection';
 import { mayHaveLostAttempts } from '../../reconciler/mayHaveLostAttempts';
 import {
   GATELESS_RETENTION_MS,
@@ -45,7 +46,7 @@ async function hasRecordedAllRuns(
   since: string,
 ): Promise<boolean> {
   const { namespace } = resource;
-  const connection = store.connections.get(namespace);
+  const connection = getConnection(store, namespace);
   const { name } = spec.orchestration.workflowTemplateRef;
   if (!connection || !showsRunsOf([name], connection)) return false;
   if (clock.now().getTime() - Date.parse(since) > GATELESS_RETENTION_MS)

@@ -6,6 +6,7 @@ import {
 import { isStartGate } from '../../domain/run/start/startGateId';
 import type { AttemptValues } from '../../domain/workload/attemptValues';
 import { resolveLineage, type Lineage } from '../../domain/workload/lineage';
+import { getConnection } from '../../kube/namespaces/getConnection';
 import type { AttemptRecord } from '../../storage/history/History';
 import { readAttemptHistory } from '../../storage/history/readAttemptHistory';
 import type { ReadContext } from '../artifacts/readArtifacts';
@@ -71,7 +72,7 @@ export async function previewNewerRuns(
   live: LiveWorkload,
   { lineage: { since }, ...values }: AttemptValues & { lineage: Lineage },
 ): Promise<NewerRuns> {
-  if (!live.store.connections.has(live.resource.namespace) || !since) return {};
+  if (!getConnection(live.store, live.resource.namespace) || !since) return {};
   const atGate = { runs: [], isCut: false };
   return showNewerRuns(context, { live, values, since }, atGate);
 }

@@ -15,6 +15,7 @@ import {
 import type { Dossier } from '../../domain/gate/dossier';
 import type { RequestContent } from '../../domain/contract/requestContent';
 import { listOriginWarnings } from '../../domain/contract/requiredActions';
+import { findKnownConnection } from '../../kube/namespaces/getConnection';
 import {
   type AttemptRef,
   type ReadContext,
@@ -80,7 +81,7 @@ export async function buildGateDossier(
     }));
   const ruleParameters = listRuleParameters(
     [found.gate],
-    context.clusters.get(ref.cluster)?.connections.get(ref.namespace),
+    findKnownConnection(context.clusters, ref),
   );
   // Only today's defaults are known, and they say nothing about an earlier decision.
   const replacedDefaults =

@@ -56,8 +56,8 @@ export class InventoryEvents {
   /** Throttled: one event per namespace and interval. */
   #scheduleEvent(cluster: string, namespace: string): void {
     // Each event makes the catalog read the inventory, in which these namespaces change nothing.
-    const pattern = this.#options.clusters.get(cluster)?.findPattern(namespace);
-    if (pattern?.catalogEntities === false) return;
+    const found = this.#options.clusters.get(cluster)?.resolve(namespace, []);
+    if (found?.pattern?.catalogEntities === false) return;
     const key = `${cluster}/${namespace}`;
     if (this.#pending.has(key)) return;
     const publish = () => {

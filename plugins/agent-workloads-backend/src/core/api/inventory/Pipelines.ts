@@ -36,6 +36,7 @@ import {
 } from '../../domain/workload/gates/terms';
 import { getTargetParameter } from '../../domain/pipeline/target';
 import type { ClusterStore } from '../../kube/ClusterStore';
+import { getConnection } from '../../kube/namespaces/getConnection';
 import {
   findPipelines,
   type FoundPipeline,
@@ -77,7 +78,7 @@ export function listPipelines(
   const toView = ({ store, template, namespace }: FoundPipeline) => {
     const view = withLaunchers(
       toPipelineViewSafely(store, template, namespace, settings),
-      store.connections.get(namespace),
+      getConnection(store, namespace),
       caller.launcher,
     );
     return caller.launchable.includes(view)
@@ -120,7 +121,7 @@ function toPipelineViewSafely(
   namespace: string,
   settings: LaunchSettings,
 ): PipelineView {
-  const connection = store.connections.get(namespace);
+  const connection = getConnection(store, namespace);
   try {
     const kubernetesId = readTemplateKubernetesId(template);
     const view = connection

@@ -1,19 +1,21 @@
 import type { Gap } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ClusterStore, ObjectCache } from '../../kube/ClusterStore';
+import type { ClusterStore, AccessProblem } from '../../kube/ClusterStore';
+import type { CachedKind } from '../../kube/namespaces/ResolvedNamespace';
+import {
+  listConnections,
+  listUnknownPatterns,
+} from '../../kube/namespaces/listNamespaces';
 import type { AllowedNamespaces } from '../permissions';
 import type { Clusters } from '../../kube/Clusters';
 import { describeUnreadableTemplates } from '../../kube/templates';
 
-type WatchedCaches = Record<
-  string,
-  Pick<ObjectCache<never>, 'synced' | 'problem' | 'getNamespaceProblem'>
->;
-
-/** Everything that the backend watches in namespaces. The keys appear in messages. */
-export function getWatchedCaches(store: ClusterStore): WatchedCaches {
-  const { workloads, workflows, templates, environments } = store;
-  return { workloads, workflows, templates, environments };
-}
+/** Everything that the backend watches in each namespace. */
+export const WATCHED_KINDS = [
+  'workloads',
+  'workflows',
+  'templates',
+  'environments',
+] as const;
 
 /** The watched namespaces that the caller may see. */
 export function listVisibleNamespaces(
@@ -32,20 +34,17 @@ export function listVisibleNamespaces(
  */
 export function findClusterProblem(
   store: ClusterStore,
-  watched: WatchedCaches,
+  kinds: readonly CachedKind[],
   visible: AllowedNamespaces,
 ): string | undefined {
   const seesAllNamespaces = () =>
     listVisibleNamespaces(store, visible).length === store.namespaces.length;
   if (store.problem && seesAllNamespaces()) return store.problem;
-  const problems = Object.entries(watched).flatMap(
-    ([kind, { synced, problem }]) => {
-      if (problem) {
-        return [`${kind}: ${problem}`];
-      }
-      return synced ? [] : [`${kind}: not listed yet`];
-    },
-  );
+  const problems = kinds.flatMap(kind => {
+    const cache = kind === 'schedules' ? store.schedules.cache : store[kind];
+    if (cache?.problem) return `${kind}: ${cache.problem}`;
+    return cache?.synced === false ? `${kind}: not listed yet` : [];
+  });
   if (problems.length === 0) {
     return undefined;
   }
@@ -54,24 +53,34 @@ export function findClusterProblem(
     : "Can't read this cluster right now. An administrator can find the reason in the backend's log";
 }
 
+/** Why a list may lack objects of a namespace. Nobody misses those of a namespace that is being deleted. */
+export function findGapProblem(
+  store: ClusterStore,
+  namespace: string,
+  kinds: readonly CachedKind[],
+): AccessProblem | undefined {
+  const { problem } = store.resolve(namespace, kinds);
+  return problem?.reason === 'Terminating' ? undefined : problem;
+}
+
 /** Namespaces that the backend can't read, while others work. */
 export function findNamespaceGaps(
   store: ClusterStore,
-  watched: WatchedCaches,
+  kinds: readonly CachedKind[],
   visible: AllowedNamespaces,
 ): Gap[] {
-  const caches = Object.entries(watched);
   const gaps = store.namespaces.flatMap(namespace => {
-    const problems = caches.flatMap(([kind, cache]) => {
-      const problem = cache.getNamespaceProblem(namespace);
-      return problem ? [`${kind}: ${problem}`] : [];
-    });
     const gap = { cluster: store.name, namespace };
-    return problems.length > 0 && visible.includes(gap)
-      ? [{ ...gap, message: problems.join('; ') }]
-      : [];
+    const found = findGapProblem(store, namespace, kinds);
+    if (!found || !visible.includes(gap)) return [];
+    if (found.reason === 'Unbound') return { ...gap, message: found.message };
+    const problems = kinds.flatMap(kind => {
+      const problem = findGapProblem(store, namespace, [kind]);
+      return problem ? `${kind}: ${problem.message}` : [];
+    });
+    return { ...gap, message: problems.join('; ') };
   });
-  if (store.patternsSynced) return gaps;
+  if (listUnknownPatterns(store).length === 0) return gaps;
   const message =
     "The backend hasn't listed the namespaces that its patterns connect. If this continues, ask an administrator to check the Setup page";
   return [...gaps, { cluster: store.name, message }];
@@ -86,16 +95,15 @@ export function findInventoryGaps(
   return [...clusters.values()]
     .filter(({ name }) => where.cluster === undefined || name === where.cluster)
     .flatMap(store => {
-      const { templates, environments, clusterTemplates } = store;
-      const watched = { templates, environments };
-      const clusterWide = {
-        ...watched,
-        ...(clusterTemplates && { clusterTemplates }),
-      };
-      const message = findClusterProblem(store, clusterWide, visible);
+      const kinds = ['templates', 'environments'] as const;
+      const message = findClusterProblem(
+        store,
+        [...kinds, 'clusterTemplates'],
+        visible,
+      );
       return message === undefined
         ? addClusterTemplateGaps(
-            findNamespaceGaps(store, watched, visible),
+            findNamespaceGaps(store, kinds, visible),
             store,
             visible,
           )
@@ -110,7 +118,7 @@ function addClusterTemplateGaps(
   visible: AllowedNamespaces,
 ): Gap[] {
   const reported = new Set(gaps.map(({ namespace }) => namespace));
-  const added = [...store.connections.keys()].flatMap(namespace => {
+  const added = listConnections(store).flatMap(({ namespace }) => {
     const place = { cluster: store.name, namespace };
     const message = describeUnreadableTemplates(store, namespace);
     return message && visible.includes(place) && !reported.has(namespace)
@@ -124,16 +132,12 @@ function addClusterTemplateGaps(
 export function findWorkloadGaps(
   clusters: Clusters,
   visible: AllowedNamespaces,
-  getCaches = ({ workloads, workflows }: ClusterStore): WatchedCaches => ({
-    workloads,
-    workflows,
-  }),
+  kinds: readonly CachedKind[] = ['workloads', 'workflows'],
 ): Gap[] {
   return [...clusters.values()].flatMap(store => {
-    const watched = getCaches(store);
-    const message = findClusterProblem(store, watched, visible);
+    const message = findClusterProblem(store, kinds, visible);
     return message === undefined
-      ? findNamespaceGaps(store, watched, visible)
+      ? findNamespaceGaps(store, kinds, visible)
       : [{ cluster: store.name, message }];
   });
 }

@@ -1,6 +1,7 @@
 import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import type { WorkflowTemplate } from '../../domain/argo/types';
 import type { ClusterStore } from '../../kube/ClusterStore';
+import { getConnection } from '../../kube/namespaces/getConnection';
 import { findEnvironment } from '../../kube/templates';
 import { readCatalogMetadata } from './readCatalogMetadata';
 
@@ -10,7 +11,7 @@ export function findPipelineOwner(
   namespace: string,
   template: Pick<WorkflowTemplate, 'metadata'> | undefined,
 ): string | undefined {
-  const connection = store.connections.get(namespace);
+  const connection = getConnection(store, namespace);
   if (connection) return connection.owner.toLowerCase();
   const [owner] = [template, findEnvironment(store, namespace)].flatMap(
     object => readCatalogMetadata(object?.metadata ?? {}).owner ?? [],

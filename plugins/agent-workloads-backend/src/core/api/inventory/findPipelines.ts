@@ -17,6 +17,8 @@ import { readTemplateKubernetesId } from '../../domain/run/kubernetesId';
 import { hasAllWords, toSearchWords } from '../../domain/searchWords';
 import type { Clusters } from '../../kube/Clusters';
 import type { ClusterStore } from '../../kube/ClusterStore';
+import { listLaunchNamespaces } from '../../kube/namespaces/listNamespaces';
+import { getConnection } from '../../kube/namespaces/getConnection';
 import { findEnvironment, getClusterTemplates } from '../../kube/templates';
 import type { NamespaceAccess } from '../permissions';
 
@@ -149,15 +151,6 @@ function listTemplates(
   return [...own, ...shared];
 }
 
-/** The namespaces that may launch. If the backend watches all namespaces, only environments and connected ones may. */
-function listLaunchNamespaces(store: ClusterStore): readonly string[] {
-  if (!store.watchesAll) return store.namespaces;
-  const environments = store.environments
-    .list()
-    .map(({ metadata }) => metadata.namespace);
-  return [...new Set([...environments, ...store.connections.keys()])];
-}
-
 function matchesNamespace(
   store: ClusterStore,
   namespace: string,
@@ -166,7 +159,7 @@ function matchesNamespace(
 ): boolean {
   const ref = { cluster: store.name, namespace };
   return (
-    isQueriedNamespace(query, namespace, store.connections.get(namespace)) &&
+    isQueriedNamespace(query, namespace, getConnection(store, namespace)) &&
     visible.includes(ref) &&
     (!query.mayLaunch || launchable.includes(ref))
   );
@@ -177,7 +170,7 @@ function matchesTemplate(
   query: ListPipelinesQuery,
   launcher: Launcher,
 ): boolean {
-  const connection = store.connections.get(namespace);
+  const connection = getConnection(store, namespace);
   const { name, annotations } = template.metadata;
   if (name !== (query.name ?? name) || !isPipeline(template, connection))
     return false;
@@ -200,7 +193,7 @@ function matchesTemplate(
 
 function readTitle({ store, namespace, template }: FoundPipeline): string {
   const { name, annotations } = template.metadata;
-  const title = store.connections.has(namespace)
+  const title = getConnection(store, namespace)
     ? readArgoTitle({ annotations })
     : annotations?.[ANNOTATIONS.title];
   return title ?? name;
@@ -209,7 +202,7 @@ function readTitle({ store, namespace, template }: FoundPipeline): string {
 function listSearchTexts(found: FoundPipeline): Array<string | undefined> {
   const { store, namespace, template } = found;
   const { name, annotations = {} } = template.metadata;
-  const connection = store.connections.get(namespace);
+  const connection = getConnection(store, namespace);
   const texts = [readTitle(found), name, namespace, store.name];
   if (connection)
     return [

@@ -1,7 +1,7 @@
 import type { LintProblem } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { lintTemplate, readSafeSecrets } from '../../domain/pipeline/lint';
 import type { ClusterStore } from '../../kube/ClusterStore';
-import { assertCacheSynced } from '../../kube/Clusters';
+import { requireNamespace } from '../../kube/namespaces/requireNamespace';
 import { createTemplateLookup } from '../../kube/templates';
 import { inspectConnectedTemplate } from '../../domain/pipeline/connected/inspectConnectedTemplate';
 import type { WorkflowTemplate } from '../../domain/argo/types';
@@ -12,14 +12,13 @@ export function lintPipeline(
   store: ClusterStore,
   namespace: string | undefined,
 ): LintProblem[] {
+  if (namespace === undefined) return lintTemplate(manifest);
+  const found = requireNamespace(store, namespace, 'read');
   // A namespace that does not exist yet has no templates to look up.
-  if (namespace === undefined || !store.watches(namespace))
-    return lintTemplate(manifest);
-  assertCacheSynced(store, namespace);
-  const connection = store.connections.get(namespace);
-  if (connection)
+  if (found.kind === 'unmanaged') return lintTemplate(manifest);
+  if (found.kind === 'connected')
     return inspectConnectedTemplate(
-      connection,
+      found.connection,
       manifest as WorkflowTemplate,
       createTemplateLookup(store, namespace),
     ).warnings;

@@ -2,10 +2,10 @@ import type { ClusterView } from '@agent-workloads/backstage-plugin-agent-worklo
 import type { AllowedNamespaces } from '../permissions';
 import type { Clusters } from '../../kube/Clusters';
 import {
-  getWatchedCaches,
   findClusterProblem,
   findNamespaceGaps,
   listVisibleNamespaces,
+  WATCHED_KINDS,
 } from './cacheGaps';
 import { summarizeGaps } from './patternGaps';
 
@@ -16,9 +16,10 @@ export function listClusterViews(
   { summary = false } = {},
 ): ClusterView[] {
   return [...clusters.values()].map(store => {
-    const watched = getWatchedCaches(store);
-    const message = findClusterProblem(store, watched, visible);
-    const gaps = message ? [] : findNamespaceGaps(store, watched, visible);
+    const message = findClusterProblem(store, WATCHED_KINDS, visible);
+    const gaps = message
+      ? []
+      : findNamespaceGaps(store, WATCHED_KINDS, visible);
     const problems = summary ? summarizeGaps(clusters, gaps) : gaps;
     const { writeProblem } = store;
     return {

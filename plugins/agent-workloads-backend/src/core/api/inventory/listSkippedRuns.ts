@@ -1,4 +1,6 @@
 import type { ClusterView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { listConnections } from '../../kube/namespaces/listNamespaces';
+import { findKnownConnection } from '../../kube/namespaces/getConnection';
 import { WatermarkStore } from '../../storage/WatermarkStore';
 import type { CoreServices } from '../../wiring/createCoreServices';
 import type { AllowedNamespaces } from '../permissions';
@@ -14,8 +16,11 @@ export async function listSkippedRuns(
   { summary = false } = {},
 ): Promise<NonNullable<ClusterView['skippedRuns']>> {
   const store = clusters.get(cluster);
-  const connections = [...(store?.connections.values() ?? [])];
-  if (!store || store.problem || !connections.some(each => each.showAllRuns))
+  if (
+    !store ||
+    store.problem ||
+    !listConnections(store).some(each => each.showAllRuns)
+  )
     return [];
   const skips = await new WatermarkStore(db).listSkips(
     new Date(clock.now().getTime() - SHOWN_MS),
@@ -24,7 +29,7 @@ export async function listSkippedRuns(
     .filter(
       ({ clusterUid, namespace }) =>
         clusterUid === store.clusterUid &&
-        store.connections.get(namespace)?.showAllRuns &&
+        findKnownConnection(clusters, { cluster, namespace })?.showAllRuns &&
         visible.includes({ cluster, namespace }),
     )
     .map(skip => ({ ...skip, cluster }));

@@ -2,6 +2,7 @@ import type { Gap } from '@agent-workloads/backstage-plugin-agent-workloads-comm
 import { groupBy } from '../../domain/groupBy';
 import type { Connection } from '../../domain/pipeline/connected/Connection';
 import type { Clusters } from '../../kube/Clusters';
+import { findKnownConnection } from '../../kube/namespaces/getConnection';
 
 /** One mistake, such as a missing RoleBinding in a shared base, can affect all namespaces of a pattern. */
 const MAX_NAMED = 5;
@@ -15,7 +16,7 @@ export function filterPatternGaps(
   isConcerned: (connection: Connection) => boolean,
 ): Gap[] {
   return gaps.filter(gap => {
-    const connection = findConnection(clusters, gap);
+    const connection = findKnownConnection(clusters, gap);
     return !connection?.pattern || isConcerned(connection);
   });
 }
@@ -34,7 +35,8 @@ export function summarizeByPattern<T extends Place>(
   entries: readonly T[],
   summarize: (first: T, count: number) => T,
 ): T[] {
-  const getPattern = (entry: T) => findConnection(clusters, entry)?.pattern;
+  const getPattern = (entry: T) =>
+    findKnownConnection(clusters, entry)?.pattern;
   const groups = groupBy(
     entries,
     entry => `${entry.cluster}/${getPattern(entry)}`,
@@ -46,11 +48,4 @@ export function summarizeByPattern<T extends Place>(
     const rest = summarize({ ...first, namespace }, others.length + 1);
     return [...group.slice(0, MAX_NAMED), rest];
   });
-}
-
-function findConnection(
-  clusters: Clusters,
-  { cluster, namespace = '' }: Place,
-): Connection | undefined {
-  return clusters.get(cluster)?.connections.get(namespace);
 }

@@ -7,13 +7,16 @@ import {
 import { NotFoundError, ServiceUnavailableError } from '@backstage/errors';
 import { listPipelineContainers } from '../../domain/pipeline/listPipelineContainers';
 import { truncate } from '../../domain/text';
-import { assertCacheSynced, getClusterOrThrow } from '../../kube/Clusters';
+import { getClusterOrThrow } from '../../kube/Clusters';
+import { requireNamespace } from '../../kube/namespaces/requireNamespace';
+import { getConnection } from '../../kube/namespaces/getConnection';
 import {
   createTemplateLookup,
   describeUnreadableTemplates,
   findEnvironment,
 } from '../../kube/templates';
 import type { CallContext } from '../../wiring/createCoreServices';
+import { isAllowedIn } from '../permissions/NamespacePermissions';
 import { isPipeline } from './findPipelines';
 import { createTextMask } from '../masking/maskValues';
 
@@ -34,12 +37,14 @@ export async function readPipelineContainers(
       editable: agentWorkloadPipelineApplyPermission,
     },
   );
-  const notFound = `There is no pipeline "${name}" in ${namespace}, or you don't have permission to view it`;
-  if (!visible.includes(ref) || !store.watches(namespace))
-    throw new NotFoundError(notFound);
-  assertCacheSynced(store, namespace);
+  const notFound = () =>
+    new NotFoundError(
+      `There is no pipeline "${name}" in ${namespace}, or you don't have permission to view it`,
+    );
+  if (!isAllowedIn(visible, ref)) throw notFound();
+  requireNamespace(store, namespace, 'read', { notFound });
   const lookup = createTemplateLookup(store, namespace);
-  const connection = store.connections.get(namespace);
+  const connection = getConnection(store, namespace);
   const pipeline = [lookup(name, false), lookup(name, true)].find(
     template => template && isPipeline(template, connection),
   );
@@ -48,9 +53,7 @@ export async function readPipelineContainers(
       name,
       kind: 'ClusterWorkflowTemplate',
     });
-    throw readProblem
-      ? new ServiceUnavailableError(readProblem)
-      : new NotFoundError(notFound);
+    throw readProblem ? new ServiceUnavailableError(readProblem) : notFound();
   }
 
   const { items, hasMore } = listPipelineContainers(

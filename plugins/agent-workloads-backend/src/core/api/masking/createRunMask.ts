@@ -55,11 +55,7 @@ export function isOutsideEnvironment(
   store: ClusterStore | undefined,
   namespace: string,
 ): boolean {
-  return (
-    !store ||
-    store.connections.has(namespace) ||
-    !findEnvironment(store, namespace)
-  );
+  return !store || !findEnvironment(store, namespace);
 }
 
 export function isConnectedAttempt(

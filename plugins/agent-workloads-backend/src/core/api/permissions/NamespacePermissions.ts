@@ -16,6 +16,7 @@ import {
   createConditionAuthorizer,
   type PermissionRuleset,
 } from '@backstage/plugin-permission-node';
+import { assertOwnerKnown } from '../../kube/namespaces/requireNamespace';
 import { authorizeBatch } from './authorizeBatch';
 import { getNamespaceResource, type Environments } from './loadNamespaces';
 import {
@@ -32,6 +33,8 @@ export type NamespacePermission =
 /** The namespaces for which a caller has a permission. */
 export interface AllowedNamespaces {
   includes(namespace: NamespaceRef): boolean;
+  /** Throws if the answer may change once the backend knows the namespace's owner. */
+  assertDecided?(namespace: NamespaceRef): void;
   /** True if the policy denies it everywhere. */
   isDenied?: boolean;
   /** True if the policy allows it everywhere. */
@@ -81,6 +84,11 @@ export class NamespacePermissions {
         isUnconditional: decision.result === AuthorizeResult.ALLOW,
         includes: ref =>
           this.#isAllowed(decision, getNamespaceResource(this.#clusters, ref)),
+        assertDecided: ({ cluster, namespace }) => {
+          const store = this.#clusters.get(cluster);
+          if (store && decision.result === AuthorizeResult.CONDITIONAL)
+            assertOwnerKnown(store, namespace);
+        },
       }),
     );
   }
@@ -112,13 +120,25 @@ export class NamespacePermissions {
   }
 }
 
+/** Whether the caller has the permission in the namespace that a request names. A list uses `includes`, which never throws. */
+export function isAllowedIn(
+  allowed: AllowedNamespaces,
+  namespace: NamespaceRef,
+): boolean {
+  if (allowed.includes(namespace)) return true;
+  allowed.assertDecided?.(namespace);
+  return false;
+}
+
 /** Throws with the namespaces in which the caller lacks the permission. */
 export function assertNamespacesAllowed(
   namespaces: readonly NamespaceRef[],
   allowed: AllowedNamespaces,
   { name }: NamespacePermission,
 ): void {
-  const denied = namespaces.filter(namespace => !allowed.includes(namespace));
+  const denied = namespaces.filter(
+    namespace => !isAllowedIn(allowed, namespace),
+  );
   if (denied.length > 0)
     throw new NotAllowedError(
       `You can't do this in ${denied

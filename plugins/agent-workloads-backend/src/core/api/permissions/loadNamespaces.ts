@@ -3,6 +3,7 @@ import {
   ENVIRONMENT_CONFIGMAP,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ClusterStore } from '../../kube/ClusterStore';
+import { findKnownConnection } from '../../kube/namespaces/getConnection';
 import {
   parseNamespaceRef,
   type NamespaceRef,
@@ -12,7 +13,7 @@ import {
 /** The environments and connections of each cluster. They name the owners of namespaces. */
 export type Environments = ReadonlyMap<
   string,
-  Pick<ClusterStore, 'environments' | 'connections'>
+  Pick<ClusterStore, 'name' | 'environments' | 'connections' | 'resolve'>
 >;
 
 /** A namespace with the owner of its connection or environment. The namespace need not exist. */
@@ -26,7 +27,7 @@ export function getNamespaceResource(
     name: ENVIRONMENT_CONFIGMAP,
   });
   const owner =
-    store?.connections.get(namespace)?.owner ??
+    findKnownConnection(clusters, { cluster, namespace })?.owner ??
     environment?.metadata.annotations?.[ANNOTATIONS.owner];
   return { cluster, namespace, ...(owner && { owner }) };
 }

@@ -30,7 +30,8 @@ export function addLintRoutes(
           [{ cluster: store.name, namespace }],
         );
       const problems = lintPipeline(manifest, store, namespace);
-      if (namespace && store.connections.has(namespace)) return { problems };
+      const kind = namespace && store.resolve(namespace, []).kind;
+      if (kind === 'connected') return { problems };
       const isReadable = problems.every(({ severity }) => severity !== 'error');
       const quorumWarning =
         isReadable &&
@@ -45,7 +46,7 @@ export function addLintRoutes(
           path: 'metadata.annotations',
           message: quorumWarning,
         });
-      if (!isReadable || !namespace || !store.watches(namespace))
+      if (!isReadable || !namespace || kind !== 'environment')
         return { problems };
       const warnings = [];
       for (const { rule, check } of pipelineChecks) {

@@ -16,6 +16,7 @@ import {
   type RequestKey,
 } from '../../domain/run/requestKey';
 import type { RunArtifact } from '../../domain/run/RunArtifact';
+import { getConnection } from '../../kube/namespaces/getConnection';
 import { REQUEST_BUCKET } from '../../storage/runFiles/RequestFiles';
 import { computeStanding } from '../../domain/workload/standing';
 import { buildStepGraph } from '../../domain/run/buildStepGraph';
@@ -243,7 +244,7 @@ function buildLiveAttempt(
   const prefix = runPrefix(getRunScope(workload), workflow.metadata.uid);
   const template = findWorkloadTemplate(store, workload)?.spec;
   const request = getRequestKey({ name, workloadUid: uid, spec });
-  const connection = store.connections.get(namespace);
+  const connection = getConnection(store, namespace);
   const run = readWorkflow(workflow, {
     kind,
     template,

@@ -1,4 +1,3 @@
-import { NotFoundError, ServiceUnavailableError } from '@backstage/errors';
 import {
   ANNOTATIONS,
   isFinalPhase,
@@ -20,6 +19,8 @@ import { applyRunChanges, type RunSpec } from '../../domain/workload/spec';
 import { getStopIntent } from '../../domain/workload/stop';
 import { getAttemptBeginning } from '../../domain/workload/getAttemptBeginning';
 import { computeStanding } from '../../domain/workload/standing';
+import { requireNamespace } from '../../kube/namespaces/requireNamespace';
+import { getConnection } from '../../kube/namespaces/getConnection';
 import type { AttemptRecord, History } from '../../storage/history/History';
 import type { Lineage } from '../../domain/workload/lineage';
 import type { Sealer } from '../../domain/workload/seals/Sealer';
@@ -33,12 +34,9 @@ import {
   createWorkloadNotFoundError,
   type AllowedWorkloads,
 } from '../permissions/WorkloadPermissions';
-import {
-  assertCacheSynced,
-  getClusterOrThrow,
-  type Clusters,
-} from '../../kube/Clusters';
+import { getClusterOrThrow, type Clusters } from '../../kube/Clusters';
 import type { PipelineTitleLookup } from './collectFilterValues';
+import { explainLastState } from './explainLastState';
 import { WorkloadIndex } from './WorkloadIndex';
 import {
   toArchivedSnapshot,
@@ -56,9 +54,6 @@ import { readSuspension } from '../../domain/run/start/suspension';
 import { getOriginalAttempt } from '../../domain/run/attempts';
 import { KUBERNETES_ID_LABEL } from '../../domain/run/kubernetesId';
 import { readTrigger } from '../../domain/run/triggerLabels';
-
-const DISCONNECTED_MESSAGE =
-  'The namespace is no longer connected, so this is the last state that Backstage saw. Follow the run in Argo';
 
 /** A workload from a cluster's cache, with the spec that its current run started with. */
 export interface LiveWorkload extends WorkloadSnapshot, VerifiedRequests {
@@ -126,14 +121,12 @@ export class LiveWorkloads {
   async read(ref: WorkloadRef): Promise<LiveWorkload | undefined> {
     const store = getClusterOrThrow(this.#clusters, ref.cluster);
     const found = this.find(ref);
-    const isWatchHealthy =
-      store.watches(ref.namespace) &&
-      !store.workloads.getNamespaceProblem(ref.namespace);
     if (found) {
       await this.#loadStartedSpec(found);
       return this.find(ref);
     }
-    if (!isWatchHealthy) return undefined;
+    const { kind, problem } = store.resolve(ref.namespace, ['workloads']);
+    if (kind === 'unmanaged' || problem) return undefined;
     const workload = await store.readWorkload(ref);
     return matchesRefUid(workload, ref)
       ? this.getSnapshot(store, workload)
@@ -146,15 +139,10 @@ export class LiveWorkloads {
     { readable }: { readable: Pick<AllowedWorkloads, 'includes'> },
   ): Promise<LiveWorkload> {
     const store = getClusterOrThrow(this.#clusters, ref.cluster);
-    if (store.writeProblem)
-      throw new ServiceUnavailableError(store.writeProblem);
-    if (store.findPattern(ref.namespace) && !store.watches(ref.namespace))
-      throw new NotFoundError(
-        `The namespace ${ref.namespace} isn't connected, so Backstage can't change its workloads. Give it its pattern's label, or use Argo`,
-      );
-    const workload = store.watches(ref.namespace)
-      ? await store.readWorkload(ref)
-      : undefined;
+    requireNamespace(store, ref.namespace, 'write', {
+      notFound: () => createWorkloadNotFoundError(ref),
+    });
+    const workload = await store.readWorkload(ref);
     if (!matchesRefUid(workload, ref)) throw createWorkloadNotFoundError(ref);
     await this.#loadStartedSpec(this.getSnapshot(store, workload));
     const found = this.getSnapshot(store, workload);
@@ -181,13 +169,10 @@ export class LiveWorkloads {
   /** Throws if the workload may exist although the cache does not have it. */
   assertMissing({ cluster, namespace }: WorkloadRef): void {
     const store = getClusterOrThrow(this.#clusters, cluster);
-    assertCacheSynced(store, namespace);
-    const problem = store.workloads.getNamespaceProblem(namespace);
-    if (problem) {
-      throw new ServiceUnavailableError(
-        `Can't read the namespace "${namespace}" of the cluster "${cluster}" now: ${problem}. Try again in a moment`,
-      );
-    }
+    requireNamespace(store, namespace, 'read', {
+      kinds: ['workloads'],
+      mustBeCurrent: true,
+    });
   }
 
   /** A pipeline's title. Undefined if it has none or was deleted. */
@@ -203,7 +188,7 @@ export class LiveWorkloads {
     const { annotations, creationTimestamp = '' } = template?.metadata ?? {};
     const isLater = createdAt !== undefined && creationTimestamp > createdAt;
     if (isLater) return undefined;
-    return store?.connections.has(namespace)
+    return store?.resolve(namespace, []).kind === 'connected'
       ? readArgoTitle({ annotations })
       : annotations?.[ANNOTATIONS.title];
   }
@@ -256,13 +241,9 @@ export class LiveWorkloads {
   getArchivedSnapshot(record: AttemptRecord): WorkloadSnapshot {
     const { clusterUid, namespace, workloadUid: uid } = record;
     const workload = { metadata: { namespace, uid } };
-    const isAbandoned =
-      !record.ended &&
-      getArchivedKind(record).usesConnection &&
-      !this.#clusters.get(record.cluster)?.watches(namespace);
-    const status = { ...record.status, message: DISCONNECTED_MESSAGE };
+    const message = explainLastState(this.#clusters, record);
     return toArchivedSnapshot(
-      isAbandoned ? { ...record, status } : record,
+      message ? { ...record, status: { ...record.status, message } } : record,
       createWorkloadSeals(this.#sealer, clusterUid, workload),
     );
   }
@@ -294,7 +275,7 @@ export class LiveWorkloads {
     const requester = seals.getRequester(workload, attempt, read, start);
     const lineage = seals.getLineage(workload, { attempt, original }, start);
     const stop = getStopIntent(workload, attempt, stopRequest);
-    const connection = store.connections.get(metadata.namespace);
+    const connection = getConnection(store, metadata.namespace);
     const kind = getRunKind(stored, { start, workflow, connection });
     const createdAt = getRunCreationTime(stored, status);
     return {

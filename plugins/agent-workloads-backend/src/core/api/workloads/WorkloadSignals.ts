@@ -66,14 +66,17 @@ export class WorkloadSignals {
       return [
         // The initial list of a namespace is not a change.
         workloads.onChange(workload => {
-          if (workloads.hasSynced(workload.metadata.namespace))
+          if (
+            store.resolve(workload.metadata.namespace, ['workloads']).isListed
+          )
             notify(workload);
         }),
         onExternalRunChange(store, notify),
         workflows.onChange(({ metadata: { labels, namespace = '' } }) => {
           const name = labels?.[LABELS.workload];
           const workload = name && workloads.get({ namespace, name });
-          if (workload && workflows.hasSynced(namespace)) notify(workload);
+          if (workload && store.resolve(namespace, ['workflows']).isListed)
+            notify(workload);
         }),
       ];
     });

@@ -66,7 +66,7 @@ export interface WorkloadSnapshot {
   /** The steps of the attempt, for when Argo no longer has the Workflow. */
   archivedNodes?: readonly NodeView[];
   /** The cluster of a live workload. Says whether the backend may write there. */
-  store?: Pick<ClusterStore, 'writeProblem'>;
+  store?: ClusterStore;
 }
 
 /** Compares times as text: `since` must have the format of the API server. */

@@ -17,6 +17,8 @@ import {
 } from '../../domain/workload/runAgain';
 import { diffSpecFields, computeSpecDigest } from '../../domain/workload/spec';
 import { getStopIntent } from '../../domain/workload/stop';
+import { findWriteRefusal } from '../../kube/namespaces/requireNamespace';
+import { getConnection } from '../../kube/namespaces/getConnection';
 import type { WorkloadPermission } from '../permissions/WorkloadPermissions';
 import type { CallerWith } from './CallerResolver';
 import { describeMissingPipeline } from './describeMissingPipeline';
@@ -40,11 +42,12 @@ export function buildRunControls(
   ran: AgentWorkloadSpec = live.spec,
 ): RunControls {
   const { store, stored, attempt, requests, stopRequest } = live;
+  const refusal = findWriteRefusal(store, stored.metadata.namespace);
   const findDenial = (
     action: keyof typeof CONTROL_PERMISSIONS,
     answer: AttemptRequestOutcome,
   ) => {
-    if (store.writeProblem) return store.writeProblem;
+    if (refusal) return refusal.message;
     const missing = listRequiredPermissions(action, answer).find(
       permission => !caller[permission].includes(live.resource),
     );
@@ -57,7 +60,7 @@ export function buildRunControls(
     findDenial('runAgain', answer) ??
     (caller.person &&
       findLauncherDenial(
-        store.connections.get(stored.metadata.namespace),
+        getConnection(store, stored.metadata.namespace),
         stored.spec.orchestration.workflowTemplateRef,
         caller.person,
       )) ??
@@ -102,7 +105,7 @@ export function findReadOnlyRefusal(
   { store, stored, kind }: LiveWorkload,
   action: keyof typeof CONTROL_PERMISSIONS,
 ): string | undefined {
-  const connection = store.connections.get(stored.metadata.namespace);
+  const connection = getConnection(store, stored.metadata.namespace);
   if (action !== 'delete')
     return describeReadOnly(connection, action === 'stop' ? 'stop' : 'launch');
   const { argoWorkflow, phase } = stored.status ?? {};
@@ -119,14 +122,14 @@ function findWorkflowRefusal({
 }: LiveWorkload): string | undefined {
   const isMissing = workflow
     ? workflow.metadata.deletionTimestamp
-    : !store.workflows.getNamespaceProblem(stored.metadata.namespace);
+    : !store.resolve(stored.metadata.namespace, ['workflows']).problem;
   return isMissing ? describeMissingWorkflow(stored) : undefined;
 }
 
 /** A workload keeps its owner, so its next attempt would belong to a team that has left the namespace. */
 function describeNewOwner({ store, stored }: LiveWorkload): string | undefined {
   const { metadata, spec } = stored;
-  const owner = store.connections.get(metadata.namespace)?.owner;
+  const owner = getConnection(store, metadata.namespace)?.owner;
   return owner && spec.owner && spec.owner.toLowerCase() !== owner.toLowerCase()
     ? `This workload belongs to ${spec.owner}, but its namespace now belongs to ${owner}. Launch a new workload`
     : undefined;

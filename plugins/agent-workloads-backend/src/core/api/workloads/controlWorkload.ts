@@ -24,6 +24,7 @@ import {
 import { getTargetParameter, getTargetRef } from '../../domain/pipeline/target';
 import { computeSpecDigest, applyRunChanges } from '../../domain/workload/spec';
 import { getStopIntent } from '../../domain/workload/stop';
+import { requireNamespace } from '../../kube/namespaces/requireNamespace';
 import { findWorkloadTemplate } from '../../kube/templates';
 import { stopWorkflow } from '../../kube/stopWorkflow';
 import { assertNotReplaced } from '../gates/withReplacement';
@@ -35,7 +36,6 @@ import { assertNoProblems, validateRunStart } from './validateRunStart';
 import { describeMissingPipeline } from './describeMissingPipeline';
 import type { LiveWorkload } from './LiveWorkloads';
 import { describeParameterChange, computeNextValues } from './nextValues';
-import { assertNotBeingRemoved } from './prepareLaunch';
 import {
   CONTROL_PERMISSIONS,
   findReadOnlyRefusal,
@@ -376,7 +376,7 @@ async function buildRunRequest(
 ): Promise<{ next: RunRequest; notes: string[] }> {
   const { store, stored, requests, seals, target } = live;
   const { namespace, name } = stored.metadata;
-  assertNotBeingRemoved(store, namespace);
+  requireNamespace(store, namespace, 'launch');
   await assertNotReplaced(context, stored);
   const missing = describeMissingPipeline({ store, stored });
   if (missing) throw new InputError(missing);

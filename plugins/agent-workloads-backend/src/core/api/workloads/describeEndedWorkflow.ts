@@ -10,13 +10,12 @@ export async function describeEndedWorkflow(
 ): Promise<{ workflowDeleted?: true; instanceID?: string }> {
   const { workflowRef } = spec.orchestration;
   const store = clusters.get(cluster);
-  const connection = store?.connections.get(namespace);
-  if (!workflowRef || !isFinalPhase(status.phase) || !store || !connection)
-    return {};
+  if (!workflowRef || !isFinalPhase(status.phase) || !store) return {};
+  const found = store.resolve(namespace, ['externalWorkflows']);
+  if (found.kind !== 'connected') return {};
   // Only a guess, because several controllers can share a namespace.
-  const unread = { instanceID: connection.instanceID };
-  if (store.problem || store.externalWorkflows.getNamespaceProblem(namespace))
-    return unread;
+  const unread = { instanceID: found.connection.instanceID };
+  if (store.problem || found.problem) return unread;
   return store.readWorkflow({ namespace, name: workflowRef.name }).then(
     workflow =>
       workflow?.metadata.uid === workflowRef.uid

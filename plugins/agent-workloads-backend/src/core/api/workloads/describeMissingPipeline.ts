@@ -13,7 +13,7 @@ export function describeMissingPipeline({
   const isKnown =
     kind === 'ClusterWorkflowTemplate'
       ? getClusterTemplates(store, stored.metadata.namespace)?.synced
-      : store.templates.hasSynced(stored.metadata.namespace);
+      : store.resolve(stored.metadata.namespace, ['templates']).isListed;
   return isKnown && !findWorkloadTemplate(store, stored)
     ? `The pipeline ${name} no longer exists. Create it again, or launch another pipeline`
     : undefined;

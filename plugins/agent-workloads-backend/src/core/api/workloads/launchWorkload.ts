@@ -15,6 +15,7 @@ import { computeDigest } from '../../domain/digest';
 import { listLaunchers } from '../../domain/pipeline/connected/launchers';
 import { areSpecsEquivalent } from '../../domain/workload/spec';
 import { listRepeatedSpecs } from '../../domain/workload/launch/listRepeatedSpecs';
+import { getConnection } from '../../kube/namespaces/getConnection';
 import { findEnvironment, findWorkloadTemplate } from '../../kube/templates';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import { hasErrorName } from '../../runtime/hasErrorName';
@@ -118,7 +119,8 @@ async function prepare(
   const { callers, clusters, credentials } = context;
   const { cluster, namespace, pipeline } = request;
   const person = await callers.resolvePerson(credentials);
-  const connection = clusters.get(cluster)?.connections.get(namespace);
+  const store = clusters.get(cluster);
+  const connection = store && getConnection(store, namespace);
   // If the template has launchers, the check of those decides about a service.
   if (!person && listLaunchers(connection, pipeline).length === 0)
     throw new NotAllowedError(
@@ -223,7 +225,7 @@ async function findMissingPrerequisites(
 ): Promise<string[]> {
   const pipeline = findWorkloadTemplate(store, workload);
   const { namespace } = workload.metadata;
-  if (!pipeline || store.connections.has(namespace)) return [];
+  if (!pipeline || getConnection(store, namespace)) return [];
   const warnings = await Promise.all(
     services.pipelineChecks
       .filter(({ appliesToLaunch }) => appliesToLaunch)

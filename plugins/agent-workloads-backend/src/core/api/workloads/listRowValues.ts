@@ -7,6 +7,7 @@ import {
   type RunParameter,
 } from '../../domain/run/runParameters';
 import { toText } from '../../domain/argo/nodes/valueSources';
+import { findKnownConnection } from '../../kube/namespaces/getConnection';
 import type { AttemptRecord } from '../../storage/history/History';
 import type { CoreServices } from '../../wiring/createCoreServices';
 import { createRunMask } from '../masking/createRunMask';
@@ -49,7 +50,7 @@ export function listRowValues(
             (await history.get({ clusterUid, workloadUid: uid, attempt }));
         const ruleParameters = listRuleParameters(
           row.status.gates ?? [],
-          clusters.get(resource.cluster)?.connections.get(resource.namespace),
+          findKnownConnection(clusters, resource),
         );
         const secrets = await readSecrets(row);
         return {

@@ -8,6 +8,7 @@ import {
 import { deriveLineage, type Lineage } from '../../domain/workload/lineage';
 import { getNextAttemptSpec } from '../../domain/workload/runAgain';
 import type { RunSpec } from '../../domain/workload/spec';
+import { getConnection } from '../../kube/namespaces/getConnection';
 import { findWorkloadTemplate } from '../../kube/templates';
 import type { AttemptRecord } from '../../storage/history/History';
 import { readAttemptHistory } from '../../storage/history/readAttemptHistory';
@@ -35,7 +36,7 @@ export function computeNextValues(
   const repeated = repeatValues(last ?? unrecorded, {
     spec,
     template: findWorkloadTemplate(store, stored),
-    connection: store.connections.get(stored.metadata.namespace),
+    connection: getConnection(store, stored.metadata.namespace),
   });
   const attempt = live.attempt + 1;
   return {
@@ -52,7 +53,7 @@ export function findSendBackProblem(
   const { store, stored, spec } = live;
   const template = findWorkloadTemplate(store, stored);
   const hasRounds =
-    !store.connections.has(stored.metadata.namespace) &&
+    !getConnection(store, stored.metadata.namespace) &&
     !spec.orchestration.parameters?.[REQUEST_PARAMETERS.digest];
   if (!template || !hasRounds) return undefined;
   const next = computeNextValues(live, records);

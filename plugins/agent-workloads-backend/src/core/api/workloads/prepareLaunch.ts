@@ -1,11 +1,5 @@
 import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import {
-  ConflictError,
-  InputError,
-  ServiceUnavailableError,
-} from '@backstage/errors';
-import {
-  ANNOTATIONS,
   agentWorkloadCreatePermission,
   validateObjectName,
   type AgentWorkloadSpec,
@@ -15,13 +9,10 @@ import type { TermsSettings } from '../../domain/workload/gates/terms';
 import type { Problem } from '../../domain/pipeline/problem';
 import type { GateTimeSettings } from '../../domain/workload/launch/launchDefaults';
 import type { SentSpec } from '../../domain/workload/launch/listRepeatedSpecs';
-import { formatLabel } from '../../domain/pipeline/connected/patterns';
-import {
-  assertCacheSynced,
-  getClusterOrThrow,
-  type Clusters,
-} from '../../kube/Clusters';
-import { createTemplateLookup, findEnvironment } from '../../kube/templates';
+import { getClusterOrThrow, type Clusters } from '../../kube/Clusters';
+import { requireNamespace } from '../../kube/namespaces/requireNamespace';
+import { getConnection } from '../../kube/namespaces/getConnection';
+import { createTemplateLookup } from '../../kube/templates';
 import type { ClusterStore, NewWorkload } from '../../kube/ClusterStore';
 import type { TargetResolver } from '../../reconciler/resolveTarget';
 import type { NamespacePermissions } from '../permissions';
@@ -72,16 +63,12 @@ export async function prepareLaunch(
     [request],
   );
   const by = person?.userEntityRef;
-  const connection = store.connections.get(request.namespace);
+  const connection = getConnection(store, request.namespace);
   const kind = connection
     ? launchInConnection(request, connection)
     : launchInEnvironment(request, person, options.settings);
   const { namespace, name, pipeline } = request;
-  assertCacheSynced(store, namespace);
-  assertWatched(store, namespace);
-  assertNotBeingRemoved(store, namespace);
-  // Without this check, the workload would stay pending.
-  if (store.writeProblem) throw new ServiceUnavailableError(store.writeProblem);
+  requireNamespace(store, namespace, 'launch');
   const template = createTemplateLookup(store, namespace)(
     pipeline.name,
     pipeline.kind === 'ClusterWorkflowTemplate',
@@ -111,34 +98,4 @@ export async function prepareLaunch(
 function validateLaunchName(name: string): Problem[] {
   const message = validateObjectName(name);
   return message ? [{ code: 'InvalidName', field: 'name', message }] : [];
-}
-
-/** Refuses new runs in an environment that is being removed. */
-export function assertNotBeingRemoved(
-  store: ClusterStore,
-  namespace: string,
-): void {
-  const environment = findEnvironment(store, namespace);
-  const since = environment?.metadata.annotations?.[ANNOTATIONS.removing];
-  if (since) {
-    throw new ConflictError(
-      `Somebody started to remove the environment ${namespace} of cluster "${store.name}" at ${since}, so you can't launch workloads there. Choose another environment`,
-    );
-  }
-}
-
-function assertWatched(store: ClusterStore, namespace: string): void {
-  if (store.watches(namespace)) return;
-  const pattern = store.findPattern(namespace);
-  throw new InputError(
-    pattern
-      ? `The namespace "${namespace}" of the cluster "${
-          store.name
-        }" isn't connected. It matches the pattern ${
-          pattern.namespace
-        }, so it must have the label ${formatLabel(
-          pattern,
-        )}, and can't be an environment`
-      : `The controller doesn't watch the namespace "${namespace}" of the cluster "${store.name}"`,
-  );
 }

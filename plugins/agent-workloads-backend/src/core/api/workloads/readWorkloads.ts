@@ -9,10 +9,12 @@ import {
   type WorkloadPage,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { computeStanding } from '../../domain/workload/standing';
+import { findKnownConnection } from '../../kube/namespaces/getConnection';
 import type {
   AttemptRecord,
   ArchivedRunScope,
 } from '../../storage/history/History';
+import { isAllowedIn } from '../permissions/NamespacePermissions';
 import type { WorkloadRef } from '../permissions/resource';
 import {
   createWorkloadNotFoundError,
@@ -68,7 +70,6 @@ import {
   showParameters,
   withMaskedSpec,
 } from './showParameters';
-import type { Connection } from '../../domain/pipeline/connected/Connection';
 
 type WorkloadLookup =
   | { kind: 'live'; live: LiveWorkload }
@@ -347,7 +348,10 @@ export async function loadAttempt(
       ? await attempts.getLive(found.live, ref.attempt)
       : await readArchived(context, found.record, ref.attempt);
   if (!snapshot) throw attemptNotFoundError(ref.name, ref.attempt);
-  return limitToConnection(snapshot, findConnection(context, ref));
+  return limitToConnection(
+    snapshot,
+    findKnownConnection(context.clusters, ref),
+  );
 }
 
 /** A large record takes long to read, so this reuses the one that named the workload. */
@@ -390,13 +394,6 @@ export async function getAttemptView(
   };
 }
 
-function findConnection(
-  { clusters }: CoreServices,
-  { cluster, namespace }: Pick<WorkloadRef, 'cluster' | 'namespace'>,
-): Connection | undefined {
-  return clusters.get(cluster)?.connections.get(namespace);
-}
-
 async function findWorkload(
   context: CallContext,
   ref: WorkloadRef,
@@ -426,7 +423,7 @@ async function assertMissing(
 ): Promise<void> {
   const { namespacePermissions, liveWorkloads } = context;
   const visible = await namespacePermissions.getVisible(context.credentials);
-  if (visible.includes(ref)) {
+  if (isAllowedIn(visible, ref)) {
     liveWorkloads.assertMissing(ref);
   }
 }
@@ -442,7 +439,7 @@ export function buildViewContext(
     getTitle: scope => liveWorkloads.getPipelineTitle(scope),
     findByWorkflow: (cluster, ref) =>
       liveWorkloads.findByWorkflow(cluster, ref),
-    getConnection: ref => findConnection(services, ref),
+    getConnection: ref => findKnownConnection(services.clusters, ref),
     getSearchValues: snapshot => services.liveSearchValues.get(snapshot),
   };
 }

@@ -17,13 +17,18 @@ export function showRunCopy(
   mask: TextMask | undefined,
 ): Pick<AttemptView, 'copy' | 'copyProblem'> {
   const store = clusters.get(cluster);
-  const connection = store?.connections.get(namespace);
+  const found = store?.resolve(namespace, ['templates']);
+  const connection = found?.kind === 'connected' ? found.connection : undefined;
   if (connection?.readOnly)
     return { copyProblem: `The namespace ${namespace} is connected read-only` };
   if (submission?.usesTemplate === false)
     return {
       copyProblem:
         'This Workflow defines its own steps, and Backstage launches only templates',
+    };
+  if (found?.kind === 'unknown')
+    return {
+      copyProblem: `The backend hasn't read the namespace ${namespace} yet`,
     };
   if (!store || !connection)
     return { copyProblem: `The namespace ${namespace} isn't connected` };
@@ -47,7 +52,7 @@ export function showRunCopy(
     return {
       copyProblem:
         describeUnreadableTemplates(store, namespace, ref) ??
-        (store.templates.hasSynced(namespace)
+        (found?.isListed
           ? `The template ${ref.name} doesn't exist`
           : `${unreadable} right now`),
     };

@@ -12,6 +12,7 @@ import { preflight } from '../../domain/workload/launch/preflight';
 import type { Problem } from '../../domain/pipeline/problem';
 import { applySpecDefaults } from '../../domain/workload/spec';
 import type { WorkflowTemplate } from '../../domain/argo/types';
+import { getConnection } from '../../kube/namespaces/getConnection';
 import {
   createTemplateLookup,
   describeUnreadableTemplates,
@@ -84,7 +85,7 @@ export async function validateRunStart(
   const { settings, approverValidator, targets } = options;
   const { metadata, spec } = workload;
   const { namespace } = metadata;
-  const connection = store.connections.get(namespace);
+  const connection = getConnection(store, namespace);
   const ref = spec.orchestration.workflowTemplateRef;
   if (credentials) await assertLauncher(options, credentials, connection, ref);
   // A schedule from kubectl has no author, and is bound only by RBAC.

@@ -13,6 +13,7 @@ import { isStartGate } from '../../domain/run/start/startGateId';
 import { toKubeTimestamp } from '../../domain/time';
 import { findBlockedMessage } from '../../domain/workload/blockedStep';
 import { computeStanding } from '../../domain/workload/standing';
+import { findWriteRefusal } from '../../kube/namespaces/requireNamespace';
 import { toGateViewer, type Caller } from './CallerResolver';
 import {
   getDisclosure,
@@ -124,13 +125,18 @@ function disclose(
  * If the controller can't write to the cluster, the status is stale, so report that problem
  * instead.
  */
-function getStatusMessage({
-  status,
-  store,
-}: WorkloadSnapshot): string | undefined {
+function getStatusMessage(snapshot: WorkloadSnapshot): string | undefined {
+  const { status } = snapshot;
   return isFinalPhase(status.phase)
     ? status.message
-    : store?.writeProblem ?? status.message;
+    : findWriteProblem(snapshot) ?? status.message;
+}
+
+function findWriteProblem({
+  store,
+  resource,
+}: WorkloadSnapshot): string | undefined {
+  return store && findWriteRefusal(store, resource.namespace)?.message;
 }
 
 /** Ends with "…" if it is shortened. */
@@ -174,14 +180,15 @@ export function countDecidableGates(
 }
 
 function createDecidableFilter(
-  { resource, store, authors }: WorkloadSnapshot,
+  snapshot: WorkloadSnapshot,
   { caller, now }: ViewContext,
 ) {
+  const { resource, authors } = snapshot;
   return ({ trusted }: GateSnapshot): boolean =>
     trusted !== undefined &&
-    !store?.writeProblem &&
     getViewerPermissions(trusted, toGateViewer(caller, resource, authors), now)
-      .mayDecide;
+      .mayDecide &&
+    !findWriteProblem(snapshot);
 }
 
 function summarizeWaitingGates(
@@ -223,7 +230,7 @@ function buildGateHistory(
   const gateContext = {
     viewer: toGateViewer(context.caller, snapshot.resource, snapshot.authors),
     now: context.now,
-    writeProblem: snapshot.store?.writeProblem,
+    writeProblem: findWriteProblem(snapshot),
     stopping: snapshot.stopping,
   };
   return snapshot

@@ -136,7 +136,7 @@ it('has listed a namespace once the runs of its first list have their nodes, and
     true,
     false,
   ]);
-  expect(cache.getNamespaceProblem('other')).toBe('forbidden');
+  expect(cache.getNamespaceProblem('other')?.message).toBe('forbidden');
   server.answer = new Error('connection refused');
   below.receive(offloaded(aWorkflow('waiting'), '3'), false);
   expect(cache.hasSynced('demo')).toBe(true);

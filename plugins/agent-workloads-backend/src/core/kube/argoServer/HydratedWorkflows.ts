@@ -2,7 +2,7 @@ import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloa
 import { stringifyError } from '@backstage/errors';
 import type { Clock } from '../../runtime/Clock';
 import type { Workflow } from '../../domain/argo/types';
-import type { ObjectCache, ObjectRef } from '../storedObjects';
+import type { ObjectCache, ObjectRef, AccessProblem } from '../storedObjects';
 
 /** Reads a run with its nodes. Undefined if the run is gone. */
 export type ReadHydrated = (
@@ -64,7 +64,7 @@ export class HydratedWorkflows implements ObjectCache<Workflow> {
     return this.#options.workflows.problem;
   }
 
-  getNamespaceProblem(namespace: string): string | undefined {
+  getNamespaceProblem(namespace: string): AccessProblem | undefined {
     return this.#options.workflows.getNamespaceProblem(namespace);
   }
 

@@ -1,6 +1,6 @@
 import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ChangeListener } from '../CachedObjects';
-import type { ObjectCache, ObjectRef } from '../storedObjects';
+import type { ObjectCache, ObjectRef, AccessProblem } from '../storedObjects';
 import type { PatternWatches } from './PatternWatches';
 import type { SharedWatch } from './SharedWatch';
 
@@ -56,7 +56,7 @@ export class CombinedCache<T extends { metadata: ObjectMeta }>
     );
   }
 
-  getNamespaceProblem(namespace: string): string | undefined {
+  getNamespaceProblem(namespace: string): AccessProblem | undefined {
     const { others, patterns } = this.#options;
     if (this.#isOther(namespace)) return others.getNamespaceProblem(namespace);
     return (

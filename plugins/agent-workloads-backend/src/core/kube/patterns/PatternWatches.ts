@@ -11,7 +11,7 @@ import { createWatchErrorLogger } from '../createWatchErrorLogger';
 import { KINDS, type KindInfo } from '../kinds';
 import type { KubeHttp } from '../KubeHttp';
 import { type CacheFilter, listWatch, NO_OBJECTS } from '../listWatch';
-import type { Namespace } from '../storedObjects';
+import type { Namespace, AccessProblem } from '../storedObjects';
 import { WatchLoop } from '../WatchLoop';
 import { BindingChecker } from './BindingChecker';
 import { SharedWatch } from './SharedWatch';
@@ -28,8 +28,11 @@ interface Options {
 
 type AnyWatch = Omit<SharedWatch<never>, 'get' | 'list'>;
 
-const UNBOUND =
-  'the backend has no RoleBinding there. The Setup page has the command that adds it';
+const UNBOUND: AccessProblem = {
+  reason: 'Unbound',
+  message:
+    'the backend has no RoleBinding there. The Setup page has the command that adds it',
+};
 
 /** Connects the namespaces that match a pattern, with one watch of Namespaces and one for each kind. */
 export class PatternWatches {
@@ -86,7 +89,7 @@ export class PatternWatches {
   }
 
   /** Why the backend doesn't know which namespaces have the label, or who owns them. */
-  get problem(): string | undefined {
+  get problem(): AccessProblem | undefined {
     return this.#loop.problem;
   }
 
@@ -100,11 +103,17 @@ export class PatternWatches {
   }
 
   findWatchProblem(): string | undefined {
-    return this.problem ?? this.#required.find(each => each.problem)?.problem;
+    return [this, ...this.#required].find(each => each.problem)?.problem
+      ?.message;
+  }
+
+  isTerminating(name: string): boolean {
+    const namespace = this.#namespaces.get({ namespace: '', name });
+    return namespace?.metadata.deletionTimestamp !== undefined;
   }
 
   /** Why the backend must not act in a connected namespace, however current its objects are. */
-  getObstacle(namespace: string): string | undefined {
+  getObstacle(namespace: string): AccessProblem | undefined {
     if (this.#bindings.isUnbound(namespace)) return UNBOUND;
     return this.problem;
   }

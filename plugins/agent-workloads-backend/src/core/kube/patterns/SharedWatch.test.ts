@@ -103,7 +103,7 @@ it("doesn't trust a cluster-wide list for a namespace that came while it ran", a
   const { watch, answer, content } = await aWatch();
   watch.add('b');
   await answer('all', ['b/last-page@1']);
-  expect(watch.getNamespaceProblem('b')).toBe('not listed yet');
+  expect(watch.getNamespaceProblem('b')?.message).toBe('not listed yet');
   await answer('b', ['b/first-page@1', 'b/last-page@1']);
   expect(content()).toHaveLength(2);
 });
@@ -123,7 +123,7 @@ it("names a namespace that it can't list, and tries again", async () => {
   await answer('all', []);
   watch.add('b');
   await answer('b', new Error('timed out'));
-  expect(watch.getNamespaceProblem('b')).toContain('timed out');
+  expect(watch.getNamespaceProblem('b')?.message).toContain('timed out');
   expect(watch.getNamespaceProblem('a')).toBeUndefined();
   await clock.advance(1000);
   await answer('b', ['b/x@1']);

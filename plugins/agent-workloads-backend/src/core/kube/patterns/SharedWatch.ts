@@ -1,8 +1,12 @@
 import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { stringifyError } from '@backstage/errors';
 import { Controller } from '../../runtime/Controller';
 import { CachedObjects, type ChangeListener } from '../CachedObjects';
-import type { ObjectRef } from '../storedObjects';
+import { toAccessProblem } from '../errors';
+import {
+  type ObjectRef,
+  type AccessProblem,
+  NOT_LISTED,
+} from '../storedObjects';
 import { WatchLoop, type ListWatch, type WatchLoopOptions } from '../WatchLoop';
 
 export interface SharedWatchOptions<T>
@@ -18,7 +22,7 @@ interface Part<T extends { metadata: ObjectMeta }> {
   objects: CachedObjects<T>;
   /** Zero until the namespace is listed. */
   listNumber: number;
-  problem?: string;
+  problem?: AccessProblem;
   /** The events that arrive while the namespace is listed on its own. */
   buffered?: Array<[object: T, isDeleted: boolean]>;
   /** Its own list can be newer than the next events of the watch. */
@@ -61,7 +65,7 @@ export class SharedWatch<T extends { metadata: ObjectMeta }> {
       reconcile: (namespace, signal) => this.#listAlone(namespace, signal),
       onError: (namespace, error, retryInMs) => {
         const part = this.#parts.get(namespace);
-        if (part?.listNumber === 0) part.problem = stringifyError(error);
+        if (part?.listNumber === 0) part.problem = toAccessProblem(error);
         options.onError(error, retryInMs);
       },
     });
@@ -72,7 +76,7 @@ export class SharedWatch<T extends { metadata: ObjectMeta }> {
     return this.#loop.synced || this.#loop.problem !== undefined;
   }
 
-  get problem(): string | undefined {
+  get problem(): AccessProblem | undefined {
     return this.#loop.problem;
   }
 
@@ -81,10 +85,10 @@ export class SharedWatch<T extends { metadata: ObjectMeta }> {
     return this.#parts.get(namespace)?.listNumber ?? 0;
   }
 
-  getNamespaceProblem(namespace: string): string | undefined {
+  getNamespaceProblem(namespace: string): AccessProblem | undefined {
     const part = this.#parts.get(namespace);
     if (!part) return undefined;
-    const waiting = part.listNumber === 0 ? 'not listed yet' : undefined;
+    const waiting = part.listNumber === 0 ? NOT_LISTED : undefined;
     return this.problem ?? part.problem ?? waiting;
   }
 

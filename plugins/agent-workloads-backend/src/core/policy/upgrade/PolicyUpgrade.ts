@@ -236,7 +236,7 @@ export class PolicyUpgrade {
     for (const scope of await legacyPolicies.listUnfinishedScopes(clusterUid)) {
       const namespace = scope.slice(clusterUid.length + 1);
       // The backend may have no access to it any more.
-      if (!store.watches(namespace)) continue;
+      if (store.resolve(namespace, []).kind === 'unmanaged') continue;
       try {
         await this.scan(store, namespace);
         const policies = await store.readPolicies(namespace);

@@ -3,6 +3,7 @@ import { ForwardedError, ServiceUnavailableError } from '@backstage/errors';
 import type { S3Config } from '../../config/artifactsConfig';
 import { getErrorMessage } from '../../domain/text';
 import type { ClusterStore } from '../../kube/ClusterStore';
+import { getConnection } from '../../kube/namespaces/getConnection';
 import { OBJECT_STORE_SECRET } from '../../kube/parseObjectStoreSecret';
 import { findEnvironment } from '../../kube/templates';
 import { hasErrorName } from '../../runtime/hasErrorName';
@@ -79,7 +80,7 @@ export class ArtifactStores {
   }
 
   #select(cluster: ClusterStore, namespace: string) {
-    const connection = cluster.connections.get(namespace);
+    const connection = getConnection(cluster, namespace);
     if (connection)
       return {
         selection: selectConnectedStore(this.#config, connection),

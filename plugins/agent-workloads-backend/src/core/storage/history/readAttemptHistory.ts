@@ -13,6 +13,7 @@ import type { WorkloadSeals } from '../../domain/workload/seals/WorkloadSeals';
 import { applyRunChanges } from '../../domain/workload/spec';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import { listByLabel } from '../../kube/listByLabel';
+import { getConnection } from '../../kube/namespaces/getConnection';
 import type { AttemptRecord } from './records';
 
 /**
@@ -53,7 +54,7 @@ export function readAttemptHistory(
   return {
     attempts: [...byNumber.values()].sort((a, b) => b.attempt - a.attempt),
     createdAt: creationTimestamp,
-    isConnected: store.connections.has(namespace),
+    isConnected: getConnection(store, namespace) !== undefined,
   };
 }
 

@@ -20,7 +20,6 @@ import type { ClusterObjects } from '../../../core/kube/ClusterObjects';
 import { getClusterOrThrow } from '../../../core/kube/Clusters';
 import type { ClusterStore } from '../../../core/kube/ClusterStore';
 import { KubeApiError } from '../../../core/kube/errors';
-import { getNamespaceState } from '../../../core/kube/getNamespaceState';
 import type { Clock } from '../../../core/runtime/Clock';
 import type { CallContext } from '../../../core/wiring/createCoreServices';
 import {
@@ -48,8 +47,8 @@ function completeValues(
     throw new InputError(
       `No namespace can be connected in the cluster ${store.name} yet. An administrator must add a pattern, such as jobs-*, to agentWorkloads.connectedNamespaces: docs/how-to/connect-many-namespaces.md`,
     );
-  const pattern = store.findPattern(namespace);
-  if (!pattern && store.connections.has(namespace))
+  const { kind, pattern } = store.resolve(namespace, []);
+  if (!pattern && kind === 'connected')
     throw new InputError(
       `The namespace ${namespace} has an entry of its own in agentWorkloads.connectedNamespaces. Choose another name`,
     );
@@ -175,10 +174,7 @@ async function waitUntilConnected(
   clock: Clock,
 ): Promise<boolean> {
   const until = clock.now().getTime() + CONNECT_TIMEOUT_MS;
-  while (
-    !store.connections.has(namespace) ||
-    getNamespaceState(store, namespace) !== 'synced'
-  ) {
+  while (!store.resolve(namespace).isListed) {
     if (clock.now().getTime() >= until) return false;
     await new Promise<void>(resolve =>
       clock.schedule(resolve, CONNECT_POLL_MS),

@@ -12,10 +12,10 @@ import type {
   ClusterObjects,
   KubeObject,
 } from '../../../core/kube/ClusterObjects';
-import { assertCacheSynced } from '../../../core/kube/Clusters';
 import type { ClusterStore } from '../../../core/kube/ClusterStore';
 import { KubeApiError } from '../../../core/kube/errors';
 import { KINDS } from '../../../core/kube/kinds';
+import { requireNamespace } from '../../../core/kube/namespaces/requireNamespace';
 import {
   createTemplateLookup,
   findEnvironment,
@@ -62,7 +62,7 @@ export function checkEnvironment(
   }: { pipeline?: WorkflowTemplate; config?: ProvisioningConfig } = {},
 ): Promise<SetupLine[]> {
   return checkWithTimeout(objects, async account => {
-    assertCacheSynced(store, namespace);
+    requireNamespace(store, namespace, 'read');
     const kinds = [
       ...RUN_KINDS,
       ...SERVICE_KINDS,

@@ -11,6 +11,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { NotFoundError } from '@backstage/errors';
 import { toEnvironmentView } from '../../../core/api/inventory/Environments';
+import { isAllowedIn } from '../../../core/api/permissions/NamespacePermissions';
 import type { NamespaceRef } from '../../../core/api/permissions/namespaceResource';
 import { computeStanding } from '../../../core/domain/workload/standing';
 import type {
@@ -70,7 +71,8 @@ export async function getEnvironment(
     changeable: agentWorkloadManifestApplyPermission,
     removable: agentWorkloadEnvironmentDeletePermission,
   });
-  if (!allowed.visible.includes(ref) || store.connections.has(ref.namespace))
+  const { kind, pattern } = store.resolve(ref.namespace, []);
+  if (!isAllowedIn(allowed.visible, ref) || kind === 'connected' || pattern)
     throw environmentNotFoundError(ref);
 
   const { namespace } = ref;

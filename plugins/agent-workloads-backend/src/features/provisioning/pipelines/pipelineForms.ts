@@ -1,7 +1,6 @@
 import { NotFoundError } from '@backstage/errors';
 import type { Router } from 'express';
 import { agentWorkloadPipelineApplyPermission } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { assertNotConnected } from '../../../core/api/inventory/assertNotConnected';
 import {
   authorizePipelineEditor,
   toPipelineEditor,
@@ -11,6 +10,7 @@ import type { RouteHelpers } from '../../../core/api/rest/handlers';
 import { parseObjectRefParams } from '../../../core/api/rest/requestParams';
 import { getSharedValues } from '../../../core/config/provisioningConfig';
 import { getClusterOrThrow } from '../../../core/kube/Clusters';
+import { assertNotConnected } from '../../../core/kube/namespaces/requireNamespace';
 import type { CoreServices } from '../../../core/wiring/createCoreServices';
 import { findRepository } from '../environments/gitRepository';
 import { buildPipelineForm } from './buildPipelineForm';

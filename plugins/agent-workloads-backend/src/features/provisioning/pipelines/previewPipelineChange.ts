@@ -6,7 +6,6 @@ import {
   type PipelineRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { NotFoundError } from '@backstage/errors';
-import { assertNotConnected } from '../../../core/api/inventory/assertNotConnected';
 import type {
   ArgoParameter,
   WorkflowTemplate,
@@ -14,6 +13,7 @@ import type {
 import { readPipelineApproval } from '../../../core/domain/pipeline/floor';
 import { getClusterOrThrow } from '../../../core/kube/Clusters';
 import type { ClusterStore } from '../../../core/kube/ClusterStore';
+import { assertNotConnected } from '../../../core/kube/namespaces/requireNamespace';
 import type { CallContext } from '../../../core/wiring/createCoreServices';
 import {
   findParameterProblem,

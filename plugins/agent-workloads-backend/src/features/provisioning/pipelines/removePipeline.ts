@@ -4,11 +4,7 @@ import {
   type PipelineRef,
   type PipelineRemoval,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  ConflictError,
-  NotAllowedError,
-  ServiceUnavailableError,
-} from '@backstage/errors';
+import { ConflictError, NotAllowedError } from '@backstage/errors';
 import { assertInteractive } from '../../../core/api/workloads/CallerResolver';
 import {
   findPipelineManager,
@@ -18,6 +14,7 @@ import type { KubeObject } from '../../../core/kube/ClusterObjects';
 import { getClusterOrThrow } from '../../../core/kube/Clusters';
 import type { ClusterStore } from '../../../core/kube/ClusterStore';
 import { KINDS } from '../../../core/kube/kinds';
+import { requireNamespace } from '../../../core/kube/namespaces/requireNamespace';
 import type { CallContext } from '../../../core/wiring/createCoreServices';
 import { BatchStore } from '../../batches';
 import { deleteTeamRules } from '../../policies';
@@ -72,7 +69,7 @@ export async function removePipeline(
   if (plan.problems.length > 0)
     throw new ConflictError(`Can't remove ${name}. ${plan.problems.join(' ')}`);
 
-  if (store.writeProblem) throw new ServiceUnavailableError(store.writeProblem);
+  requireNamespace(store, namespace, 'write');
   for (const { metadata } of listPipelineSchedules(store, ref))
     await store.schedules.delete(metadata, metadata.uid);
   await deleteTeamRules(context, store, { namespace, pipeline: name });

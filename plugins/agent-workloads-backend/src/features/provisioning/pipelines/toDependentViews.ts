@@ -7,8 +7,8 @@ import {
 import { ServiceUnavailableError } from '@backstage/errors';
 import type { WorkloadResource } from '../../../core/api/permissions/resource';
 import type { AllowedWorkloads } from '../../../core/api/permissions/WorkloadPermissions';
-import { assertCacheSynced } from '../../../core/kube/Clusters';
 import type { ClusterStore } from '../../../core/kube/ClusterStore';
+import { requireNamespace } from '../../../core/kube/namespaces/requireNamespace';
 import type { CallContext } from '../../../core/wiring/createCoreServices';
 import { summarizeWorkloadTemplate, toLiveSchedule } from '../../schedules';
 
@@ -30,8 +30,8 @@ export async function toDependentViews(
     schedules: readonly DependentSchedule[];
   },
 ): Promise<Record<'runs' | 'schedules', Dependents>> {
-  assertCacheSynced(store, namespace);
-  if (!store.watches(namespace) || !store.schedules.cache.hasSynced(namespace))
+  requireNamespace(store, namespace, 'read');
+  if (!store.resolve(namespace, ['schedules']).isListed)
     throw new ServiceUnavailableError(
       `Can't read the schedules in ${namespace}, so it's unknown what uses the pipeline. Check the Setup page, and try again`,
     );

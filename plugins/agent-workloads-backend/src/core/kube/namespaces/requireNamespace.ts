@@ -1,0 +1,168 @@
+import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  ConflictError,
+  InputError,
+  NotFoundError,
+  ServiceUnavailableError,
+} from '@backstage/errors';
+import { formatLabel } from '../../domain/pipeline/connected/patterns';
+import type { ClusterStore } from '../ClusterStore';
+import { findEnvironment } from '../templates';
+import { createUnknownNamespaceError } from './getConnection';
+import type { CachedKind, ResolvedNamespace } from './ResolvedNamespace';
+
+/**
+ * What a caller does in a namespace:
+ * - `read` looks objects up in the caches.
+ * - `write` changes an object that it reads from the cluster, so it works before the caches are filled.
+ * - `launch` does both, to start a run.
+ */
+type Access = 'read' | 'write' | 'launch';
+
+interface Options {
+  /** The caches that a read needs. By default, those of workloads, templates and environments. */
+  kinds?: readonly CachedKind[];
+  /** Also refuses a read while these caches may be out of date. */
+  mustBeCurrent?: boolean;
+  /** Refuses a namespace that the backend doesn't watch, with the error of a missing object. */
+  notFound?: () => Error;
+}
+
+const LOOKUP_KINDS = ['workloads', 'templates', 'environments'] as const;
+
+/** Throws unless the backend can do this in the namespace now. The error has the status and the message for the caller. */
+export function requireNamespace(
+  store: ClusterStore,
+  name: string,
+  access: Access,
+  options: Options = {},
+): ResolvedNamespace {
+  const { kinds = access === 'write' ? [] : LOOKUP_KINDS } = options;
+  const namespace = store.resolve(name, kinds);
+  const refusal =
+    (access === 'launch'
+      ? findLaunchRefusal(store, name, namespace)
+      : undefined) ??
+    findReadRefusal(store, name, namespace, options) ??
+    (access === 'read' ? undefined : findWriteRefusal(store, name));
+  if (refusal) throw refusal;
+  if (namespace.kind === 'unmanaged' && options.notFound)
+    throw options.notFound();
+  return namespace;
+}
+
+/** Why the backend can't change the objects of a namespace. Pages show this beside a disabled control. */
+export function findWriteRefusal(
+  store: ClusterStore,
+  name: string,
+): Error | undefined {
+  if (store.writeProblem)
+    return new ServiceUnavailableError(store.writeProblem);
+  const { kind, pattern, problem } = store.resolve(name, ['workloads']);
+  if (kind === 'unmanaged' && pattern)
+    return new NotFoundError(
+      `The namespace ${name} isn't connected, so Backstage can't change its workloads. Give it its pattern's label, or use Argo`,
+    );
+  if (problem?.reason === 'Terminating')
+    return createTerminatingError(store, name);
+  if (problem?.reason === 'Unbound' || problem?.reason === 'Forbidden')
+    return new ServiceUnavailableError(
+      `The backend has no access to ${describe(
+        store,
+        name,
+      )}. Ask an administrator to check the Setup page`,
+    );
+  return undefined;
+}
+
+/** Throws while the first lists are missing. Unlike `requireNamespace`, it tells a caller without permissions no reason. */
+export function assertOwnerKnown(
+  store: Pick<ClusterStore, 'name' | 'resolve'>,
+  name: string,
+): void {
+  const { kind, problem } = store.resolve(name, ['environments']);
+  if (kind !== 'connected' && problem?.reason === 'NotListed')
+    throw new ServiceUnavailableError(
+      `The backend doesn't know yet who owns ${describe(
+        store,
+        name,
+      )}, so it can't check your permissions. Try again in a moment. If this continues, ask an administrator to check the Setup page`,
+    );
+}
+
+/** Refuses what only an environment supports. App-config decides, so the namespace need not exist. */
+export function assertNotConnected(
+  store: ClusterStore,
+  name: string,
+  operation: string = 'set up, change, test or remove anything',
+): void {
+  const { kind, pattern } = store.resolve(name, []);
+  if (kind === 'connected')
+    throw new ConflictError(
+      `${name} is a connected namespace, not an environment, so Backstage can't ${operation} there. Choose another namespace`,
+    );
+  if (pattern)
+    throw new ConflictError(
+      `${name} matches the pattern ${pattern.namespace} in agentWorkloads.connectedNamespaces, so it is no environment, and Backstage can't ${operation} there. Choose another namespace`,
+    );
+}
+
+function findReadRefusal(
+  store: ClusterStore,
+  name: string,
+  { kind, pattern, problem, isListed }: ResolvedNamespace,
+  { mustBeCurrent }: Options,
+): Error | undefined {
+  if (!problem || (isListed && !mustBeCurrent)) return undefined;
+  if (kind === 'unknown' && pattern)
+    return createUnknownNamespaceError(store, name);
+  // The errors of a cluster that is down as a whole can name other namespaces.
+  if (problem.reason === 'NotListed' || !store.workloads.synced)
+    return new ServiceUnavailableError(
+      `The cluster "${store.name}" hasn't responded yet. Try again in a moment. If this continues, ask an administrator to check the backend's log`,
+    );
+  return new ServiceUnavailableError(
+    `Can't read ${describe(store, name)}: ${
+      problem.message
+    }. The backend will retry. If this continues, ask an administrator to check the Setup page`,
+  );
+}
+
+function findLaunchRefusal(
+  store: ClusterStore,
+  name: string,
+  { kind, pattern, isTerminating }: ResolvedNamespace,
+): Error | undefined {
+  if (kind === 'unmanaged')
+    return new InputError(
+      pattern
+        ? `The namespace "${name}" of the cluster "${
+            store.name
+          }" isn't connected. It matches the pattern ${
+            pattern.namespace
+          }, so it must have the label ${formatLabel(
+            pattern,
+          )}, and can't be an environment`
+        : `The controller doesn't watch ${describe(store, name)}`,
+    );
+  const environment = findEnvironment(store, name);
+  const since = environment?.metadata.annotations?.[ANNOTATIONS.removing];
+  if (since)
+    return new ConflictError(
+      `Somebody started to remove the environment ${name} of cluster "${store.name}" at ${since}, so you can't launch workloads there. Choose another environment`,
+    );
+  return isTerminating ? createTerminatingError(store, name) : undefined;
+}
+
+function createTerminatingError(store: ClusterStore, name: string): Error {
+  return new ConflictError(
+    `Kubernetes is deleting ${describe(
+      store,
+      name,
+    )}, with all of its runs. If that doesn't end, ask an administrator to check the Setup page`,
+  );
+}
+
+function describe(store: Pick<ClusterStore, 'name'>, name: string): string {
+  return `the namespace "${name}" of the cluster "${store.name}"`;
+}
