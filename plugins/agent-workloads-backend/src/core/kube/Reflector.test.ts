@@ -15,6 +15,8 @@ function aSource() {
     lists: 0,
     watchedFrom: [] as string[],
     failList: undefined as Error | undefined,
+    /** Ends each watch after its first bookmark. */
+    failWatch: undefined as Error | undefined,
     emit: undefined as ((event: WatchEvent<Workload>) => void) | undefined,
     end: (_error?: Error) => {},
   };
@@ -27,6 +29,10 @@ function aSource() {
     watch(version, onEvent, signal) {
       state.watchedFrom.push(version);
       state.emit = onEvent;
+      if (state.failWatch) {
+        onEvent({ type: 'BOOKMARK', object: named('', '11') });
+        return Promise.reject(state.failWatch);
+      }
       return new Promise((resolve, reject) => {
         state.end = error => (error ? reject(error) : resolve());
         signal.addEventListener('abort', () => resolve());
@@ -40,12 +46,13 @@ function aReflector() {
   const { state, source } = aSource();
   const clock = new FakeClock();
   const changes: string[] = [];
-  const reflector = new Reflector({ source, clock, onError: () => {} });
+  const onError = jest.fn();
+  const reflector = new Reflector({ source, clock, onError });
   reflector.onChange(({ metadata }, deleted) =>
     changes.push(`${deleted ? '-' : '+'}${metadata.name}`),
   );
   reflector.start();
-  return { state, clock, changes, reflector };
+  return { state, clock, changes, reflector, onError };
 }
 
 const gone = new KubeApiError({ statusCode: 410, status: {} });
@@ -92,6 +99,35 @@ it('says nothing new of objects that a fresh list shows unchanged', async () => 
   expect(changes).toEqual(['+a']);
   await reflector.stop();
 });
+
+it.each([
+  ['list', 'failList', expect.stringContaining('410')],
+  ['watch', 'failWatch', undefined],
+] as const)(
+  'backs off and logs once if each %s gets a 410, until a watch lasts',
+  async (_, failing, problem) => {
+    const { state, clock, reflector, onError } = aReflector();
+    await clock.advance(0);
+    state[failing] = gone;
+    state.end(gone);
+    await clock.advance(60_000);
+    expect(state.lists).toBe(1 + 8);
+    await clock.advance(60_000);
+    expect(state.lists).toBe(1 + 8 + 2);
+    expect(onError).toHaveBeenCalledTimes(1);
+    expect(reflector.problem).toEqual(problem);
+
+    state[failing] = undefined;
+    for (const lists of [13, 14]) {
+      await clock.advance(60_000);
+      state.end(gone);
+      await clock.advance(200);
+      expect([state.lists, reflector.problem]).toEqual([lists, undefined]);
+    }
+    expect(onError).toHaveBeenCalledTimes(1);
+    await reflector.stop();
+  },
+);
 
 it('never stays dead: it keeps its objects, names the problem and tries again', async () => {
   const { state, clock, reflector } = aReflector();

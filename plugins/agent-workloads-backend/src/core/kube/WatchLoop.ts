@@ -41,6 +41,8 @@ interface WatchHandler<T> {
 
 const BASE_DELAY_MS = 200;
 const MAX_DELAY_MS = 30_000;
+/** A watch that lasts this long has worked. An event doesn't show that, because a 410 can follow it at once. */
+const STABLE_WATCH_MS = 30_000;
 /** A watch that may have missed events is replaced by a list at most this often. */
 const RELIST_INTERVAL_MS = 10 * 60_000;
 /** By default, etcd can take two intervals of ten minutes to advance the version of a kind without changes. */
@@ -61,6 +63,8 @@ export class WatchLoop<T extends { metadata: ObjectMeta }> {
   #versionChangedAt = 0;
   #evictedAt = 0;
   #failures = 0;
+  /** The 410 errors since the last stable watch. */
+  #expiries = 0;
   #running: Promise<void> | undefined;
 
   constructor(options: WatchLoopOptions<T>, handler: WatchHandler<T>) {
@@ -88,33 +92,47 @@ export class WatchLoop<T extends { metadata: ObjectMeta }> {
   async #run(): Promise<void> {
     const { signal } = this.#abort;
     while (!signal.aborted) {
+      let isListed = false;
       try {
-        await this.#listAndWatch(signal);
+        await this.#list(signal);
+        isListed = true;
+        await this.#watchUntilListIsDue(signal);
       } catch (error) {
         if (signal.aborted) return;
-        const retryInMs = this.#nextRetryDelay(error);
-        if (!isGone(error)) {
-          this.#problem = toAccessProblem(error);
-          this.#options.onError(error, retryInMs);
-        }
-        await this.#sleep(retryInMs);
+        await this.#sleep(this.#handleError(error, isListed));
       }
     }
   }
 
+  /** Reports an error, and returns how long to wait before the next list. */
+  #handleError(error: unknown, isListed: boolean): number {
+    const isExpired = hasStatus(error, 410);
+    const count = isExpired ? ++this.#expiries : ++this.#failures;
+    const retryInMs = getRetryDelay(error, count);
+    // One 410 is routine. After more, the cache still follows the cluster as long as the lists succeed.
+    if (!isExpired || (count > 1 && !isListed))
+      this.#problem = toAccessProblem(error);
+    if (!isExpired || count === 2) this.#options.onError(error, retryInMs);
+    return retryInMs;
+  }
+
   /** Continues the watch from its last version until a new list is due. */
-  async #listAndWatch(signal: AbortSignal): Promise<void> {
-    await this.#list(signal);
-    const relistAt = this.#now() + RELIST_INTERVAL_MS;
+  async #watchUntilListIsDue(signal: AbortSignal): Promise<void> {
+    const listedAt = this.#now();
+    const relistAt = listedAt + RELIST_INTERVAL_MS;
     let isTrusted = true;
-    while (!signal.aborted && (isTrusted || this.#now() < relistAt)) {
-      // Later events don't restore trust. After an etcd restore, a watch is silent until the versions have caught up,
-      // and then continues without the changes in between.
-      if (!(await this.#watch(signal))) isTrusted = false;
-      this.#failures = 0;
-      this.#evictIfDue();
-      // Prevents a tight loop if the server ends every watch at once.
-      await this.#sleep(BASE_DELAY_MS);
+    try {
+      while (!signal.aborted && (isTrusted || this.#now() < relistAt)) {
+        // Later events don't restore trust. After an etcd restore, a watch is silent until the versions have caught up,
+        // and then continues without the changes in between.
+        if (!(await this.#watch(signal))) isTrusted = false;
+        this.#failures = 0;
+        this.#evictIfDue();
+        // Prevents a tight loop if the server ends every watch at once.
+        await this.#sleep(BASE_DELAY_MS);
+      }
+    } finally {
+      if (this.#now() - listedAt >= STABLE_WATCH_MS) this.#expiries = 0;
     }
   }
 
@@ -164,15 +182,6 @@ export class WatchLoop<T extends { metadata: ObjectMeta }> {
     if (type !== 'BOOKMARK') this.#handler.onEvent(object, type === 'DELETED');
   }
 
-  #nextRetryDelay(error: unknown): number {
-    if (isGone(error)) return BASE_DELAY_MS;
-    const retryAfter =
-      error instanceof KubeApiError ? error.retryAfterMs ?? 0 : 0;
-    const backoff = BASE_DELAY_MS * 2 ** Math.min(this.#failures, 20);
-    this.#failures += 1;
-    return Math.max(retryAfter, Math.min(MAX_DELAY_MS, backoff));
-  }
-
   #sleep(ms: number): Promise<void> {
     const { signal } = this.#abort;
     return new Promise(resolve => {
@@ -193,6 +202,9 @@ export class WatchLoop<T extends { metadata: ObjectMeta }> {
   }
 }
 
-function isGone(error: unknown) {
-  return hasStatus(error, 410);
+function getRetryDelay(error: unknown, errorCount: number): number {
+  const retryAfter =
+    error instanceof KubeApiError ? error.retryAfterMs ?? 0 : 0;
+  const backoff = BASE_DELAY_MS * 2 ** (errorCount - 1);
+  return Math.max(retryAfter, Math.min(MAX_DELAY_MS, backoff));
 }
