@@ -5,6 +5,7 @@ import {
   fillPlaceholders,
   type OutdatedReason,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { z } from 'zod';
 import type { WorkflowTemplate } from '../../../core/domain/argo/types';
 import { canonicalJson } from '../../../core/domain/digest';
 import { formatValue } from '../environments/formatValue';
@@ -44,6 +45,16 @@ function toNamedValues({
   return { ...spec, labels, annotations };
 }
 
+const caVolumeSchema = z.object({
+  configMap: z.object({ name: z.literal('agent-workloads-ca') }),
+});
+
+/** Whether the pipeline has the volume with its environment's private CA. Those from before 0.7.0 lack it, and need an update. */
+function hasCaVolume({ spec }: WorkflowTemplate): boolean {
+  const volumes: unknown[] = Array.isArray(spec.volumes) ? spec.volumes : [];
+  return volumes.some(volume => caVolumeSchema.safeParse(volume).success);
+}
+
 function listReasons(
   template: WorkflowTemplate,
   shared: SharedValues,
@@ -60,12 +71,8 @@ function listReasons(
     recorded ?? { labels: {}, spec: {} },
     current,
   ].map(toNamedValues);
-  // A pipeline records no version, so this looks for the latest addition to the skeleton.
-  const hasCurrentTemplate = JSON.stringify(
-    template.spec.volumes ?? [],
-  ).includes('agent-workloads-ca');
   return [
-    ...(hasCurrentTemplate ? [] : [{ type: 'template' as const }]),
+    ...(hasCaVolume(template) ? [] : [{ type: 'template' as const }]),
     ...Object.keys({ ...before, ...after })
       .filter(
         name => canonicalJson([before[name]]) !== canonicalJson([after[name]]),
