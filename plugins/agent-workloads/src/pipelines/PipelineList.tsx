@@ -2,7 +2,7 @@ import type { Gap } from '@agent-workloads/backstage-plugin-agent-workloads-comm
 import { useRef } from 'react';
 import { EnvironmentSection } from './EnvironmentSection';
 import { groupSortedPipelines, type PipelineGroup } from './groupPipelines';
-import { planPage } from './paginateGroups';
+import { planPage } from './planPage';
 import { PipelineTable } from './PipelineTable';
 import { type ActivityQuery, usePipelineActivity } from './usePipelineActivity';
 import { useConnectedPipelines } from './useConnectedPipelines';

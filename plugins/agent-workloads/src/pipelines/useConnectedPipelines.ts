@@ -1,5 +1,5 @@
 import { usePipelines } from '../shared/hooks/usePipelines';
-import { MAX_PIPELINES } from './paginateGroups';
+import { MAX_PIPELINES } from './planPage';
 
 /** One page of the pipelines in connected namespaces that match a search. */
 export const useConnectedPipelines = (search: string, offset = 0) =>

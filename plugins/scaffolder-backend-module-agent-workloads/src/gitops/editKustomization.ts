@@ -37,23 +37,24 @@ function parseKustomization(
 export const listResources = (path: string, text: string): string[] =>
   parseKustomization(path, text).resources;
 
-/** Lists or unlists a resource, and keeps everything else. The text stays as it is if nothing changes. */
+/** Adds an entry to `resources` or removes it, and keeps everything else. The text stays as it is if nothing changes. */
 export function setResource(
   path: string,
   text: string,
   resource: string,
-  isListed = true,
+  shouldBeListed = true,
 ): string {
   const { document, resources } = parseKustomization(path, text);
   const index = resources.indexOf(resource);
-  if (index >= 0 === isListed) return text;
+  const isListed = index >= 0;
+  if (isListed === shouldBeListed) return text;
   const node = document.get('resources');
   const list = isSeq(node) ? node : document.createNode([]);
   // Two pull requests that both append conflict in Git. Sorted, they only do so if they are neighbors.
   const next = resource.includes('/')
     ? resources.findIndex(other => other > resource)
     : -1;
-  if (isListed)
+  if (shouldBeListed)
     list.items.splice(
       next < 0 ? resources.length : next,
       0,

@@ -15,12 +15,12 @@ export function getRunSeriesKey(
     (schedule && `Schedule/${schedule}`) ||
     `${pipeline.kind}/${pipeline.name}`;
   return connection
-    ? withOwner(series, connection, getOwnerAtStart(run, connection))
+    ? addOwnerToKey(series, connection, getOwnerAtStart(run, connection))
     : series;
 }
 
 export function getCronSeriesKey(name: string, connection: Connection): string {
-  return withOwner(`CronWorkflow/${name}`, connection, connection.owner);
+  return addOwnerToKey(`CronWorkflow/${name}`, connection, connection.owner);
 }
 
 /** The name of the template, CronWorkflow or schedule. */
@@ -28,7 +28,7 @@ export function getSeriesName(key: string): string {
   return key.split('/')[1] ?? key;
 }
 
-/** A workload from kubectl or GitOps can name any owner, so it counts as today's. */
+/** Who owned the namespace when the run started. A workload from kubectl or GitOps can name anybody, so it gets today's owner. */
 export function getOwnerAtStart(
   run: AttemptRecord,
   { owner }: Connection,
@@ -37,8 +37,11 @@ export function getOwnerAtStart(
   return ((isFromBackend && run.spec.owner) || owner).toLowerCase();
 }
 
-/** With a pattern, a new owner, or the team that reuses a deleted namespace's name, hasn't heard that this series fails. */
-function withOwner(
+/**
+ * Adds a digest of the owner and the namespace's UID to the key, if a pattern connected the namespace. Such a namespace
+ * can pass to another team, which then gets its own series and is told of failures that the previous team already knew.
+ */
+function addOwnerToKey(
   series: string,
   connection: Connection,
   owner: string,

@@ -8,7 +8,7 @@ import { useLinks } from '../../shared/hooks/useLinks';
 import { useText } from '../../shared/hooks/useText';
 import { UpdateProgress } from './UpdateProgress';
 import { UpdateReview } from './UpdateReview';
-import { useTargets } from './useUpdateAll';
+import { useTargets } from './useTargets';
 import { type UpdateClients, useUpdateClients } from './useUpdateClients';
 
 /** Reviews all outdated environments and pipelines, and updates them with one scaffolder task each. */

@@ -19,7 +19,7 @@ import {
 } from './planUpdates';
 import { UpdateList } from './UpdateList';
 import { UpdateProgress } from './UpdateProgress';
-import { type UpdateRun, useUpdateRun } from './useUpdateAll';
+import { type UpdateRun, useUpdateRun } from './useUpdateRun';
 
 /** What needs attention comes first. */
 const STATES = [

@@ -1,35 +1,10 @@
 import { useEffect, useRef, useState } from 'react';
 import type { ValueAnswers } from '../../fields/valueAnswers';
-import { asError } from '../../shared/format/errors';
 import { useInvalidate } from '../../shared/hooks/useServerQuery';
 import { useText } from '../../shared/hooks/useText';
-import { type LoadedTargets, loadTargets } from './loadTargets';
 import type { UpdateClients } from './useUpdateClients';
 import type { Update } from './planUpdates';
 import { runUpdates } from './runUpdates';
-
-/** Reads the targets once. They don't refresh, because the tasks must apply what the user has reviewed. */
-export function useTargets(clients: UpdateClients): {
-  data?: LoadedTargets;
-  error?: Error;
-  progress?: { done: number; total: number };
-} {
-  const [state, setState] = useState<ReturnType<typeof useTargets>>({});
-  useEffect(() => {
-    const controller = new AbortController();
-    const { signal } = controller;
-    const set = (next: typeof state) => !signal.aborted && setState(next);
-    loadTargets(clients, {
-      signal,
-      onProgress: (done, total) => set({ progress: { done, total } }),
-    }).then(
-      data => set({ data }),
-      cause => set({ error: asError(cause) }),
-    );
-    return () => controller.abort();
-  }, [clients]);
-  return state;
-}
 
 export interface UpdateRun {
   phase: 'review' | 'running' | 'stopping' | 'stopped' | 'done';
