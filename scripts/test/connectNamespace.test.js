@@ -22,6 +22,7 @@ const SYSTEM = 'agent-workloads-system';
 const CRD = 'agentworkloads.agent-workloads.io';
 const TOKEN = 'the-token-of-the-backend';
 const CONNECT = '--connect team-a --owner platform';
+const ENTRY = { namespace: 'team-a', owner: 'group:default/platform' };
 const ACCOUNT = { kind: 'ServiceAccount', name: PORTAL, namespace: SYSTEM };
 const object = (kind, name, rest) => ({ kind, metadata: { name }, ...rest });
 const MANIFESTS = [
@@ -133,7 +134,7 @@ beforeEach(() => {
 });
 afterEach(() => fs.rmSync(temporary, { recursive: true }));
 
-test('connects read-only, then writable, then a second namespace, and keeps its secrets', () => {
+test('connects a namespace read-only, with the config of the guide', () => {
   const screen = connect(CONNECT);
   assert.match(screen, /https:\/\/prod\.example \(context prod\)/);
   assert.match(screen, /RoleBinding team-a\/agent-workloads-portal-read-only/);
@@ -141,20 +142,22 @@ test('connects read-only, then writable, then a second namespace, and keeps its 
   const { approvals, ...guide } = parse(
     readGuideBlock('agentWorkloads'),
   ).agentWorkloads;
-  const entry = { namespace: 'team-a', owner: 'group:default/platform' };
   assert.deepEqual(readSection(), {
     ...guide,
     defaults: { gateSeconds: guide.defaults.gateSeconds },
-    connectedNamespaces: [{ ...entry, readOnly: true }],
+    connectedNamespaces: [{ ...ENTRY, readOnly: true }],
   });
   assert.ok(read('app-config.yaml').startsWith(CONFIG));
   assert.equal(read('app-config.local.yaml'), readGuideBlock('backend'));
-  const listBindings = () =>
-    readCluster().applied.filter(id => id.startsWith('rolebinding/'));
-  assert.deepEqual(listBindings(), [`rolebinding/team-a/${PORTAL}-read-only`]);
+  assert.deepEqual(
+    readCluster().applied.filter(id => id.startsWith('rolebinding/')),
+    [`rolebinding/team-a/${PORTAL}-read-only`],
+  );
+});
 
-  const secrets = read('.env.yarn');
-  const variables = parseVariables(secrets);
+test('writes its secrets to a private file that Git ignores, and never prints them', () => {
+  const screen = connect(CONNECT);
+  const variables = parseVariables(read('.env.yarn'));
   assert.deepEqual(
     Object.keys(variables),
     read('app-config.yaml').match(/AGENT_WORKLOADS_\w+/g),
@@ -165,7 +168,11 @@ test('connects read-only, then writable, then a second namespace, and keeps its 
     assert.ok(!screen.includes(variables[`AGENT_WORKLOADS_${name}`]));
   assert.equal(fs.statSync(join(folder, '.env.yarn')).mode & 0o777, 0o600);
   assert.match(read('.gitignore'), /^\.env\.yarn$/m);
+});
 
+test('changes only what a later run adds, and refuses another cluster', () => {
+  connect(CONNECT);
+  const secrets = read('.env.yarn');
   const readOnly = snapshot();
   assert.match(connect(CONNECT), /Nothing to change/);
   assert.deepEqual(snapshot(), readOnly);
@@ -175,7 +182,7 @@ test('connects read-only, then writable, then a second namespace, and keeps its 
   assert.match(connect(CONNECT), /Nothing to change/);
   assert.deepEqual(readSection().connectedNamespaces, [
     {
-      ...entry,
+      ...ENTRY,
       showAllRuns: true,
       approvers: ['group:default/leads'],
       templates: [{ name: 'report', parameters: ['env'] }],
