@@ -179,15 +179,15 @@ export function describeBlockedSteps(
       'notifies the owner once of the missing Secret, and not of what may pass',
       async () => {
         const listSent = (name: BlockedCase) =>
-          sent.filter(({ payload }) => payload.title.endsWith(`Start ${name}`));
+          sent.filter(each => each.title.endsWith(`Start ${name}`));
         await eventually(
           'the owner is told',
           async () => listSent('secret')[0],
         );
         expect(listSent('secret')).toMatchObject([
           {
-            recipients: { entityRef: [OWNER] },
-            payload: { description: expect.stringMatching(CASES.secret.says) },
+            to: [OWNER],
+            description: expect.stringMatching(CASES.secret.says),
           },
         ]);
         expect(listSent('node')).toEqual([]);

@@ -2,6 +2,7 @@ import type { Knex } from 'knex';
 import type { BackstageServices } from './backstageServices';
 import type { LoadedConfig } from '../config/loadConfig';
 import type { Edges } from './edges';
+import { NotificationSender } from './NotificationSender';
 import type { EnvironmentSource } from '../api/inventory/Environments';
 import type { PipelineCheck } from '../api/inventory/PipelineCheck';
 import { LiveSearchValues } from '../api/workloads/LiveSearchValues';
@@ -151,6 +152,7 @@ function withSettings({ backstage, db, config, edges }: CoreOptions) {
   ];
   return {
     ...backstage,
+    notifications: new NotificationSender(backstage.notifications),
     /** The secrets in app-config. `getSecrets` adds those of a namespace. */
     configSecrets: secrets,
     clusterClients,

@@ -321,6 +321,27 @@ it('warns again at 80% of a raised budget', async () => {
   ]);
 });
 
+it("doesn't let a pipeline's name become a link in the warning", async () => {
+  const { store, spend, check, notifications } = await start();
+  const name = 'shop.example';
+  const annotations = {
+    [ANNOTATIONS.budget]: '{"monthUsd":100}',
+    [ANNOTATIONS.owner]: 'group:default/risk',
+  };
+  store.put(aTemplate({ metadata: { name, uid: name, annotations } }));
+  await spend(90, { pipeline: name });
+  await check();
+  expect(notifications.send.mock.calls).toMatchObject([
+    [
+      {
+        payload: {
+          title: 'shop\u2060.example in demo has used 90% of its budget',
+        },
+      },
+    ],
+  ]);
+});
+
 it('ignores an approval that was written into the status', async () => {
   const { store, listRequests, check, hasStarted } = await startUsedUp();
   for (const workload of listRequests()) {

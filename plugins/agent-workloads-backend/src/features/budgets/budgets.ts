@@ -21,7 +21,7 @@ import { hasErrorName } from '../../core/runtime/hasErrorName';
 import { ignoreNotFound } from '../../core/runtime/ignoreNotFound';
 import type { UsageLoss } from '../../core/storage/usage/UsageStore';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
-import { buildNotificationScope, TOPICS } from '../notifications';
+import { buildNotificationScope } from '../notifications';
 import {
   getApproval,
   recordReceipt,
@@ -304,14 +304,12 @@ async function notify(
 ): Promise<void> {
   if (owners.length === 0) return;
   await services.notifications.send({
-    recipients: { type: 'entity', entityRef: owners },
-    payload: {
-      scope: buildNotificationScope('budget', entity, occasion),
-      topic: TOPICS.budget,
-      severity: 'high',
-      link: `/catalog/default/resource/${entity}`,
-      ...text,
-    },
+    to: owners,
+    scope: buildNotificationScope('budget', entity, occasion),
+    topic: 'budget-warning',
+    severity: 'high',
+    link: `/catalog/default/resource/${entity}`,
+    ...text,
   });
 }
 

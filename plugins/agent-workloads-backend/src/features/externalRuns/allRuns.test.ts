@@ -6,6 +6,7 @@ import type { Workflow } from '../../core/domain/argo/types';
 import type { Connection } from '../../core/domain/pipeline/connected/Connection';
 import { reconcile } from '../../core/reconciler/reconcile';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
+import { NotificationSender } from '../../core/wiring/NotificationSender';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import { BatchReader } from '../batches';
 import { NotificationStore } from '../notifications/NotificationStore';
@@ -45,7 +46,7 @@ async function setUp(settings: Partial<Connection> = {}) {
     store,
     options: {
       ...services,
-      notifications: { send },
+      notifications: new NotificationSender({ send }),
       log: new NotificationStore(services.db),
       series: new RunSeriesStore(services.db),
       batches: new BatchReader(services),

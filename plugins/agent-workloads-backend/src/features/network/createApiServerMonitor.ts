@@ -36,21 +36,20 @@ async function reportIfBlocked(
   const owner = annotations?.[ANNOTATIONS.owner];
   if (!owner) return;
   await notifications.send({
-    recipients: { type: 'entity', entityRef: owner },
-    payload: {
-      scope: buildNotificationScope(
-        'api-server',
-        namespaceUid,
-        shortDigest(problem),
-      ),
-      severity: 'high',
-      title: `Runs in ${namespace} can't reach the Kubernetes API server`,
-      description: problem,
-      link: `/catalog/default/resource/${inventoryEntityName(
-        cluster,
-        namespace,
-      )}`,
-    },
+    to: owner,
+    scope: buildNotificationScope(
+      'api-server',
+      namespaceUid,
+      shortDigest(problem),
+    ),
+    topic: 'run-result',
+    severity: 'high',
+    title: `Runs in ${namespace} can't reach the Kubernetes API server`,
+    description: problem,
+    link: `/catalog/default/resource/${inventoryEntityName(
+      cluster,
+      namespace,
+    )}`,
   });
 }
 

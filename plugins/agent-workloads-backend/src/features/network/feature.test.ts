@@ -297,11 +297,11 @@ it.each([
   },
 );
 
-it('reports an API server that has moved, and tells the owner once', async () => {
+it('reports an API server that has moved, and tells the owner once in plain text', async () => {
   createApiServerMonitor(api.services, api.store).start();
   await api.clock.advance(30_000);
-  api.store.network.apiServer.addresses.push('10.0.0.6');
-  const reason = expect.stringContaining('is at 10.0.0.6 port 443');
+  api.store.network.apiServer.addresses.push('fd00:100::6');
+  const reason = expect.stringContaining('is at fd00:100::6 port 443');
   expect((await read()).network[0]).toMatchObject({ healthy: false, reason });
   await api.clock.advance(30_000);
   await api.clock.advance(30_000);
@@ -309,7 +309,13 @@ it('reports an API server that has moved, and tells the owner once', async () =>
     [
       {
         recipients: { entityRef: 'group:default/risk' },
-        payload: { description: reason },
+        payload: {
+          topic: 'run-result',
+          // Slack would show `:100:` as an emoji.
+          description: expect.stringContaining(
+            'is at fd00:\u2060100::6 port 443',
+          ),
+        },
       },
     ],
   ]);

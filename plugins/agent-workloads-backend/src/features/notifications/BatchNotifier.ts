@@ -2,6 +2,7 @@ import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workl
 import type { GroupMembership } from '../../core/api/gates/GroupMembership';
 import { getCurrentDeadline } from '../../core/domain/gate/deadlines';
 import type { Clock } from '../../core/runtime/Clock';
+import type { Payload } from '../../core/wiring/NotificationSender';
 import type { BatchReader, BatchRecord, TargetStatus } from '../batches';
 import {
   BATCH_NAME_PREFIX,
@@ -12,7 +13,6 @@ import {
   buildNotificationScope,
   formatTimeLeft,
   getReminderTime,
-  type Payload,
 } from './gateNotifications';
 import type { NotificationStore, SentNotification } from './NotificationStore';
 import { listEligibleApprovers } from './recipients';

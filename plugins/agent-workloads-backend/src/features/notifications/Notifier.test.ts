@@ -1,5 +1,6 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { anArchivedAttempt } from '../../core/wiring/__testUtils__/anArchivedAttempt';
+import { NotificationSender } from '../../core/wiring/NotificationSender';
 import {
   aGate,
   aWorkload,
@@ -232,7 +233,9 @@ it('reminds once of those who have not decided', async () => {
 it('tells a person once that somebody counts on them', async () => {
   const cluster = await waitingCluster();
   const send = jest.fn(portal.notifications.send.bind(portal.notifications));
-  const first = notify(cluster, { notifications: { send } });
+  const first = notify(cluster, {
+    notifications: new NotificationSender({ send }),
+  });
   await sees('linus', 'ada asks');
   await cluster.decide({
     by: 'user:default/grace',
@@ -242,7 +245,9 @@ it('tells a person once that somebody counts on them', async () => {
   await sees('linus', 'grace assigned you', 'ada asks');
   expect(await titles('grace')).toEqual(['ada asks']);
   await first.stop();
-  const second = notify(cluster, { notifications: { send } });
+  const second = notify(cluster, {
+    notifications: new NotificationSender({ send }),
+  });
   await cluster.clock.advance(1_000);
   await second.stop();
   expect(send).toHaveBeenCalledTimes(2);
@@ -299,11 +304,15 @@ it('tells the requester that no approver is left', async () => {
 it('repeats nothing after a restart, and forgets gates that are gone', async () => {
   const cluster = await waitingCluster();
   const send = jest.fn(portal.notifications.send.bind(portal.notifications));
-  const first = notify(cluster, { notifications: { send } });
+  const first = notify(cluster, {
+    notifications: new NotificationSender({ send }),
+  });
   await sees('grace', 'ada asks');
   await first.stop();
 
-  const second = notify(cluster, { notifications: { send } });
+  const second = notify(cluster, {
+    notifications: new NotificationSender({ send }),
+  });
   await cluster.clock.advance(1_000);
   await second.stop();
   expect(send).toHaveBeenCalledTimes(1);
@@ -314,7 +323,7 @@ it('repeats nothing after a restart, and forgets gates that are gone', async () 
   expect(cluster.store.workloads.get(KEY)).toBeUndefined();
   const { clusterUid } = cluster.store;
   expect(await portal.log.listOpenWorkloads(clusterUid)).toEqual([KEY]);
-  notify(cluster, { notifications: { send } });
+  notify(cluster, { notifications: new NotificationSender({ send }) });
   await soon(async () =>
     expect(await portal.log.listOpenWorkloads(clusterUid)).toEqual([]),
   );
@@ -393,7 +402,7 @@ it('tries again while Backstage takes no notifications, and complains once @exha
   const cluster = await waitingCluster();
   const logger = mockServices.logger.mock();
   const send = jest.fn().mockRejectedValue(new Error('status 404'));
-  notify(cluster, { logger, notifications: { send } });
+  notify(cluster, { logger, notifications: new NotificationSender({ send }) });
   await soon(async () => {
     await cluster.clock.advance(60_000);
     expect(send.mock.calls.length).toBeGreaterThan(3);

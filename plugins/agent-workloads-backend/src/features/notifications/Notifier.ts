@@ -205,11 +205,8 @@ export class Notifier {
       batches,
       clusterUid,
       endedSince: subtractMs(clock.now(), MAX_EVENT_AGE_MS),
-      send: async (entityRef, payload) => {
-        const recipients = { type: 'entity', entityRef } as const;
-        const sending = notifications.send({ recipients, payload });
-        await raceWithSignal(sending, signal);
-      },
+      send: (to, payload) =>
+        raceWithSignal(notifications.send({ to, ...payload }), signal),
     }).reconcile();
   }
 }

@@ -1,5 +1,4 @@
 import type { LoggerService } from '@backstage/backend-plugin-api';
-import type { NotificationService } from '@backstage/plugin-notifications-node';
 import type { GroupMembership } from '../../core/api/gates/GroupMembership';
 import type { Sealer } from '../../core/domain/workload/seals/Sealer';
 import type { ExecutionServices } from '../../core/execution/ExecutionServices';
@@ -7,13 +6,14 @@ import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { Clock } from '../../core/runtime/Clock';
 import type { ArtifactStores } from '../../core/storage/artifacts/ArtifactStores';
 import type { History } from '../../core/storage/history/History';
+import type { NotificationSender } from '../../core/wiring/NotificationSender';
 import type { BatchReader } from '../batches';
 import type { NotificationStore } from './NotificationStore';
 import { type RunSeriesStore } from './RunSeriesStore';
 
 export interface NotifierOptions {
   members: Pick<GroupMembership, 'expandToUsers' | 'loadDisplayNames'>;
-  notifications: NotificationService;
+  notifications: NotificationSender;
   log: Pick<
     NotificationStore,
     'listForWorkload' | 'has' | 'put' | 'listOpenWorkloads' | 'close' | 'prune'

@@ -22,9 +22,7 @@ import {
   formatNotificationTitle,
   formatTimeLeft,
   getGateNotificationScope,
-  TOPICS,
 } from './gateNotifications';
-import { neutralizeMarkup } from './neutralizeMarkup';
 
 type Options = Pick<
   CoreServices,
@@ -102,8 +100,8 @@ export class Reminders {
       sent => sent.scope === getGateNotificationScope(gate),
     );
     await notifications.send({
-      recipients: { type: 'entity', entityRef },
-      payload: batch
+      to: entityRef,
+      ...(batch
         ? buildBatchApprovalPayload(batch, {
             prefix,
             timeLeft,
@@ -112,19 +110,17 @@ export class Reminders {
         : {
             // Replaces the original notification. If that one is still to come, it would replace the reminder instead.
             scope: original?.people.length ? original.scope : scope,
-            topic: TOPICS.reminder,
+            topic: 'gate-reminder',
             severity: 'high',
             icon: 'help',
             link: buildGateLink({ ...resource, workloadUid, attempt }, gate),
-            title: neutralizeMarkup(
-              formatNotificationTitle(
-                prefix,
-                { spec, status },
-                { ...gate, ...describeGateStep(workload, gate) },
-              ),
+            title: formatNotificationTitle(
+              prefix,
+              { spec, status },
+              { ...gate, ...describeGateStep(workload, gate) },
             ),
             description: timeLeft,
-          },
+          }),
     });
     const sent = {
       scope,

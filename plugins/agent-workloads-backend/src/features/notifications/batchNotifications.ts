@@ -1,4 +1,5 @@
 import { computeDigest } from '../../core/domain/digest';
+import type { Payload } from '../../core/wiring/NotificationSender';
 import {
   isUnfinished,
   type BatchRecord,
@@ -8,10 +9,7 @@ import {
 import {
   buildNotificationScope,
   formatObjectiveTitle,
-  TOPICS,
-  type Payload,
 } from './gateNotifications';
-import { neutralizeMarkup } from './neutralizeMarkup';
 
 /** In the order of the summary, whose end Backstage's list cuts off. */
 const STATE_LABELS: Array<[TargetState, string]> = [
@@ -36,7 +34,7 @@ export function buildBatchApprovalPayload(
 ): Payload {
   return {
     ...buildBasePayload(batch, 'batch', options.prefix),
-    topic: options.isReminder ? TOPICS.reminder : TOPICS.waiting,
+    topic: options.isReminder ? 'gate-reminder' : 'gate-waiting',
     severity: options.isReminder ? 'high' : 'normal',
     icon: 'help',
     // It has no count, because more gates can open after it was sent.
@@ -65,7 +63,7 @@ export function buildBatchResult(
     content: computeDigest(targets.map(({ attempt }) => attempt)).slice(-32),
     payload: {
       ...buildBasePayload(batch, 'batch-result', prefix),
-      topic: TOPICS.runResult,
+      topic: 'run-result',
       severity: hasProblems ? 'high' : 'normal',
       description: counts.join(' · '),
     },
@@ -76,10 +74,10 @@ function buildBasePayload(
   { id, launch }: BatchRecord,
   kind: string,
   prefix: string,
-): Payload {
+): Omit<Payload, 'topic'> {
   return {
     scope: buildNotificationScope(kind, id),
     link: `/agent-workloads/batches/${id}`,
-    title: neutralizeMarkup(formatObjectiveTitle(prefix, launch.objective)),
+    title: formatObjectiveTitle(prefix, launch.objective),
   };
 }

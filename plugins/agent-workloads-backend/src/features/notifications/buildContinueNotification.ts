@@ -9,7 +9,6 @@ import {
   buildGateLink,
   buildNotificationScope,
   formatNotificationTitle,
-  TOPICS,
   type NotificationDraft,
 } from './gateNotifications';
 
@@ -30,7 +29,7 @@ export function buildContinueNotification(
     content: computeDigest([item.index, item.by, item.claim ?? '']).slice(-16),
     payload: () => ({
       link: buildGateLink(run, gate),
-      topic: TOPICS.waiting,
+      topic: 'gate-waiting',
       severity: 'high',
       title: formatNotificationTitle('Approved, but paused', run, gate),
       description: `${

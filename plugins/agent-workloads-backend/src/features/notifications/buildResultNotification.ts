@@ -19,15 +19,14 @@ import { getProposalError } from '../../core/domain/workload/gates/invalidPropos
 import { computeStanding } from '../../core/domain/workload/standing';
 import { EMERGENCY_STOP_PREFIX } from '../../core/domain/workload/storedStops';
 import type { AttemptRecord } from '../../core/storage/history/records';
+import type { Payload } from '../../core/wiring/NotificationSender';
 import {
   buildGateLink,
   buildNotificationScope,
   buildWorkloadLink,
   formatNotificationTitle,
-  TOPICS,
   type DisplayNameLookup,
   type NotificationDraft,
-  type Payload,
 } from './gateNotifications';
 import { toPublicText } from './toPublicText';
 
@@ -138,7 +137,7 @@ export function buildResultNotification(
     content: computeDigest([gate.nodeId, gate.state]).slice(-16),
     payload: getName => ({
       link: buildGateLink(run, gate),
-      topic: TOPICS.gateResult,
+      topic: 'gate-result',
       severity:
         gate.state === 'Approved' || gate.state === 'Answered'
           ? 'normal'
@@ -199,7 +198,7 @@ function buildRunResultPayload(
   const stopper = shown === 'Stopped' && run.status.stopRequest?.by;
   return {
     link: buildWorkloadLink(run),
-    topic: TOPICS.runResult,
+    topic: 'run-result',
     severity: RESULT_SEVERITIES[shown] ?? 'high',
     title: formatNotificationTitle(RESULT_TITLES[shown] ?? shown, run),
     description: joinSentences([

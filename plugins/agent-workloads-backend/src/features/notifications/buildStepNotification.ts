@@ -10,7 +10,6 @@ import type { AttemptRecord } from '../../core/storage/history/records';
 import {
   buildWorkloadLink,
   buildNotificationScope,
-  TOPICS,
   type NotificationDraft,
 } from './gateNotifications';
 
@@ -65,7 +64,7 @@ export function buildStepNotification(
     content: 'sent',
     payload: () => ({
       link: buildWorkloadLink(run),
-      topic: TOPICS.runMessage,
+      topic: 'run-message',
       title: `${objective}${/[?!.:]$/.test(objective) ? '' : ':'} ${title}`,
       // Backstage's page and e-mails drop line breaks, so a list needs a visible separator.
       description: [...text.split(/[\r\n]/), source]

@@ -9,12 +9,12 @@ import { JSDOM } from 'jsdom';
 import { find as findLinks } from 'linkifyjs';
 import PostalMime, { type Email } from 'postal-mime';
 import { SMTPServer } from 'smtp-server';
+import { NotificationSender } from '../../core/wiring/NotificationSender';
 import { waitingCluster } from '../../testUtils/reconcilerHarness';
 import { anOrg } from './__testUtils__/anOrg';
 import { readInSlack } from './__testUtils__/readInSlack';
 import { soon } from './__testUtils__/soon';
 import { startNotifications } from './__testUtils__/startNotifications';
-import { neutralizeMarkup } from './neutralizeMarkup';
 
 /** Backstage's module always calls slack.com. */
 function redirectSlack(address: string) {
@@ -173,6 +173,7 @@ const NASTY = [
   '&#60;',
   '@here',
   'http://evil.com/a?b=1',
+  '[x](http://evil.com)',
   'www.evil.com',
   'evil.com',
   'a@evil.com',
@@ -191,15 +192,18 @@ it.each([
           const said = parts.join('');
           mails.length = 0;
           messages.length = 0;
-          const shown = neutralizeMarkup(`Says ${said} end`);
-          await portal.notifications.send({
-            recipients: { type: 'entity', entityRef: 'user:default/grace' },
-            payload: { title: shown, description: shown, link: '/x' },
+          const title = `Says ${said} end`;
+          await new NotificationSender(portal.notifications).send({
+            to: 'user:default/grace',
+            topic: 'run-message',
+            title,
+            description: title,
+            link: '/x',
           });
           await soon(async () =>
             expect([mails.length, messages.length]).toEqual([1, 1]),
           );
-          const expected = words(`Says ${said} end`);
+          const expected = words(title);
           const { subject, html = '', text: plain = '' } = mails[0] ?? {};
           const { document } = new JSDOM(html).window;
           const link = document.querySelector('a');
@@ -211,7 +215,7 @@ it.each([
           expect(document.querySelectorAll('body > p > :not(br)')).toHaveLength(
             0,
           );
-          expect(findLinks(shown)).toEqual([]);
+          expect(findLinks(subject ?? '')).toEqual([]);
 
           const [, message] = messages[0] ?? [];
           const [{ blocks }] = JSON.parse(message?.get('attachments') ?? '');

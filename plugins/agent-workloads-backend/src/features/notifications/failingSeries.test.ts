@@ -2,6 +2,7 @@ import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common
 import type { Connection } from '../../core/domain/pipeline/connected/Connection';
 import { reconcile } from '../../core/reconciler/reconcile';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
+import { NotificationSender } from '../../core/wiring/NotificationSender';
 import {
   anEnvironment,
   aSchedule,
@@ -43,7 +44,7 @@ async function setUp(settings: Partial<Connection> | null = {}) {
     store,
     options: {
       ...services,
-      notifications: { send },
+      notifications: new NotificationSender({ send }),
       log: new NotificationStore(services.db),
       series: new RunSeriesStore(services.db),
       batches: new BatchReader(services),

@@ -5,7 +5,6 @@ import {
   type PreviousAttempt,
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { NotificationSendOptions } from '@backstage/plugin-notifications-node';
 import { listStartedEarlyActions } from '../../core/domain/actions/actionRecords';
 import { formatNodeTitle } from '../../core/domain/argo/nodes/formatNodeTitle';
 import { computeDigest } from '../../core/domain/digest';
@@ -18,9 +17,8 @@ import { listOutdatedApprovals } from '../../core/domain/gate/seenVerdicts';
 import { getArchivedRequestKey } from '../../core/domain/run/requestKey';
 import { truncate } from '../../core/domain/text';
 import type { AttemptRecord } from '../../core/storage/history/records';
+import type { Payload } from '../../core/wiring/NotificationSender';
 import { describePreviousAttempt } from './describePreviousAttempt';
-
-export type Payload = NotificationSendOptions['payload'];
 
 /** Maps a user's entity ref to their display name. */
 export type DisplayNameLookup = (ref: string) => string;
@@ -37,19 +35,6 @@ type RunLinkRef = Pick<
   AttemptRecord,
   'cluster' | 'namespace' | 'name' | 'workloadUid' | 'attempt'
 >;
-
-/** People can turn off each topic. */
-export const TOPICS = {
-  waiting: 'gate-waiting',
-  reminder: 'gate-reminder',
-  gateResult: 'gate-result',
-  runResult: 'run-result',
-  runMessage: 'run-message',
-  environment: 'environment-given',
-  removal: 'environment-removed',
-  rules: 'rules-weekly',
-  budget: 'budget-warning',
-};
 
 const MAX_TITLE_LENGTH = 120;
 /** Backstage's list shows only the first 100 characters of a description. */
@@ -113,7 +98,7 @@ export function buildApproverNotification(
     content: next,
     payload: getName => ({
       link: buildGateLink(run, gate),
-      topic: isReminder ? TOPICS.reminder : TOPICS.waiting,
+      topic: isReminder ? 'gate-reminder' : 'gate-waiting',
       severity: isReminder ? 'high' : 'normal',
       // Backstage would show a green tick for the severity `normal`.
       icon: 'help',
@@ -163,7 +148,7 @@ export function buildAssigneeNotification(
     content: claim.id,
     payload: getName => ({
       link: buildGateLink(run, gate),
-      topic: TOPICS.waiting,
+      topic: 'gate-waiting',
       severity: 'high',
       icon: 'help',
       title: formatNotificationTitle(
@@ -195,7 +180,7 @@ export function buildOutdatedNotifications(
     content: id,
     payload: () => ({
       link: buildGateLink(run, gate),
-      topic: TOPICS.waiting,
+      topic: 'gate-waiting',
       severity: 'high',
       icon: 'help',
       title: formatNotificationTitle('Review again', run, gate),
@@ -218,7 +203,7 @@ export function buildNoApproverNotification(
     content: 'nobody',
     payload: () => ({
       link: buildGateLink(run, gate),
-      topic: TOPICS.gateResult,
+      topic: 'gate-result',
       severity: 'high',
       title: formatNotificationTitle('No approver available', run, gate),
       description: `Open the gate to see why · ${formatTimeLeft(gate, now)}`,

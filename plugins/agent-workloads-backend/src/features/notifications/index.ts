@@ -1,3 +1,2 @@
 export { findScheduleOwner, MAX_NOTIFICATION_RECIPIENTS } from './recipients';
-export { buildNotificationScope, TOPICS } from './gateNotifications';
-export { neutralizeMarkup } from './neutralizeMarkup';
+export { buildNotificationScope } from './gateNotifications';

@@ -6,7 +6,6 @@ import {
   buildNotificationScope,
   buildWorkloadLink,
   formatNotificationTitle,
-  TOPICS,
   type NotificationDraft,
 } from './gateNotifications';
 import type { SentNotification } from './NotificationStore';
@@ -53,7 +52,7 @@ export async function notifyBlockedStep(
     content: BLOCKED_CONTENT,
     payload: () => ({
       link: buildWorkloadLink(run),
-      topic: TOPICS.runResult,
+      topic: 'run-result',
       severity: 'high',
       title: formatNotificationTitle('A step can’t start', run),
       description: toPublicText(run, blocker.message),

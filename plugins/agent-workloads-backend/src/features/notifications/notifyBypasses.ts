@@ -6,7 +6,6 @@ import {
   buildGateLink,
   buildNotificationScope,
   formatNotificationTitle,
-  TOPICS,
   type NotificationDraft,
 } from './gateNotifications';
 import type { SentNotification } from './NotificationStore';
@@ -61,7 +60,7 @@ function draftBypassed(
     content: 'bypassed',
     payload: () => ({
       link: buildGateLink(run, gate),
-      topic: TOPICS.gateResult,
+      topic: 'gate-result',
       severity: 'high',
       title: formatNotificationTitle('Gate bypassed', run, gate),
       description: `${toPublicText(run, reason)}. Check which steps have run.`,
@@ -79,7 +78,7 @@ function draftOvertaken(
     content: decisionId,
     payload: () => ({
       link: buildGateLink(run, gate),
-      topic: TOPICS.gateResult,
+      topic: 'gate-result',
       severity: 'high',
       title: formatNotificationTitle('Rejection had no effect', run, gate),
       description:

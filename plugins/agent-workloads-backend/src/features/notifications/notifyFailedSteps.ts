@@ -8,7 +8,6 @@ import {
   buildNotificationScope,
   buildWorkloadLink,
   formatNotificationTitle,
-  TOPICS,
   type NotificationDraft,
 } from './gateNotifications';
 import type { SentNotification } from './NotificationStore';
@@ -35,7 +34,7 @@ export async function notifyFailedSteps(
     content: String(failed.length),
     payload: () => ({
       link: buildWorkloadLink(run),
-      topic: TOPICS.runResult,
+      topic: 'run-result',
       severity: 'high',
       title: formatNotificationTitle('A step failed', run),
       // A step's own message can have a secret.

@@ -2,12 +2,8 @@ import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { listConnections } from '../../core/kube/namespaces/listNamespaces';
 import { getConnection } from '../../core/kube/namespaces/getConnection';
 import type { AttemptRecord } from '../../core/storage/history/records';
-import {
-  buildNotificationScope,
-  buildWorkloadLink,
-  TOPICS,
-  type Payload,
-} from './gateNotifications';
+import type { Payload } from '../../core/wiring/NotificationSender';
+import { buildNotificationScope, buildWorkloadLink } from './gateNotifications';
 import type { NotifierContext } from './NotifierContext';
 import { findScheduleOwner } from './recipients';
 import { SERIES_PAGE_SIZE, type RunSeries } from './RunSeriesStore';
@@ -104,7 +100,7 @@ function buildPayload(
     link: run
       ? buildWorkloadLink(run)
       : `/agent-workloads/cron-workflows/${path}`,
-    topic: TOPICS.runResult,
+    topic: 'run-result',
     severity: isFailing ? 'high' : 'normal',
     title: `${isFailing ? 'Failing' : 'Recovered'}: ${name} in ${namespace}`,
     description: isFailing

@@ -79,8 +79,8 @@ export async function remindBatchApprovers(
     const entityRef = people.filter(person => !reminded.has(person));
     if (entityRef.length > 0)
       await notifications.send({
-        recipients: { type: 'entity', entityRef },
-        payload: buildBatchApprovalPayload(batch, {
+        to: entityRef,
+        ...buildBatchApprovalPayload(batch, {
           prefix,
           timeLeft: formatTimeLeft(gate, now),
           isReminder: true,

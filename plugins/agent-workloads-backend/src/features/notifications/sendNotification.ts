@@ -1,22 +1,16 @@
-import { truncate } from '../../core/domain/text';
 import { raceWithSignal } from '../../core/runtime/raceWithSignal';
 import type { AttemptRecord } from '../../core/storage/history/records';
+import type { Payload } from '../../core/wiring/NotificationSender';
 import type { SentNotification } from './NotificationStore';
 import {
   listMentionedUsers,
   type NotificationDraft,
-  type Payload,
 } from './gateNotifications';
-import { neutralizeMarkup } from './neutralizeMarkup';
 import type { NotifierContext } from './NotifierContext';
 
-/** The limits of Backstage's notifications table and of a Slack block. */
-const MAX_TITLE_LENGTH = 255;
-const MAX_DESCRIPTION_LENGTH = 3000;
-
 /**
- * After a crash between sending and recording, the notification is sent again, and Backstage replaces it by its
- * scope.
+ * Sends a notification about a run, and records it. After a crash in between, it is sent again, and Backstage replaces
+ * it by its scope.
  */
 export async function sendNotification(
   context: NotifierContext,
@@ -41,21 +35,11 @@ export async function sendNotification(
 /** Sends a notification without recording it. */
 export async function deliverNotification(
   context: NotifierContext,
-  { title, description = '', ...rest }: Payload,
-  entityRef: string[],
+  payload: Payload,
+  to: string[],
   signal: AbortSignal,
 ): Promise<void> {
-  const sending = context.options.notifications.send({
-    recipients: { type: 'entity', entityRef },
-    payload: {
-      ...rest,
-      title: truncate(neutralizeMarkup(title), MAX_TITLE_LENGTH),
-      description: truncate(
-        neutralizeMarkup(description),
-        MAX_DESCRIPTION_LENGTH,
-      ),
-    },
-  });
+  const sending = context.options.notifications.send({ to, ...payload });
   await raceWithSignal(sending, signal);
   context.onSent();
 }

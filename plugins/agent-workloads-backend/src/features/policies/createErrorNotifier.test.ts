@@ -55,14 +55,8 @@ it('tells the owners of each policy once, also after a restart, and quotes no va
   }
   const description = expect.stringMatching(/line 4.*strict_errors := true/);
   expect(send.mock.calls.flat()).toMatchObject([
-    {
-      recipients: { entityRef: [group, 'user:default/ada'] },
-      payload: { description },
-    },
-    {
-      recipients: { entityRef: [group] },
-      payload: { title: 'The platform policy had an error' },
-    },
+    { to: [group, 'user:default/ada'], description },
+    { to: [group], title: 'The platform policy had an error' },
   ]);
   expect(JSON.stringify(send.mock.calls)).not.toContain('private');
 });

@@ -39,8 +39,8 @@ it('waits with its notification until the catalog has somebody to tell', async (
   expect(send.mock.calls).toMatchObject([
     [
       {
-        recipients: { entityRef: [group, 'user:default/ada'] },
-        payload: { description: expect.stringContaining('(line 4)') },
+        to: [group, 'user:default/ada'],
+        description: expect.stringContaining('(line 4)'),
       },
     ],
   ]);

@@ -4,11 +4,7 @@ import { truncate } from '../../core/domain/text';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { PipelineKey } from '../../core/policy/findPolicy';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
-import {
-  buildNotificationScope,
-  neutralizeMarkup,
-  TOPICS,
-} from '../notifications';
+import { buildNotificationScope } from '../notifications';
 
 export interface PolicyNotice {
   occasion: 'policy-upgrade' | 'policy-error';
@@ -35,16 +31,14 @@ export async function notifyPolicyOwners(
   services.logger.warn(`${title}. ${description}`, { cluster: store.name });
   if (owners.length === 0) return;
   await services.notifications.send({
-    recipients: { type: 'entity', entityRef: [...new Set(owners)] },
-    payload: {
-      // If two replicas send it, Backstage keeps one.
-      scope: buildNotificationScope(occasion, getPolicyId(store, key)),
-      topic: TOPICS.rules,
-      severity: 'high',
-      link,
-      title: neutralizeMarkup(title),
-      description: neutralizeMarkup(truncate(description, 1_000)),
-    },
+    to: [...new Set(owners)],
+    // If two replicas send it, Backstage keeps one.
+    scope: buildNotificationScope(occasion, getPolicyId(store, key)),
+    topic: 'rules-weekly',
+    severity: 'high',
+    link,
+    title,
+    description: truncate(description, 1_000),
   });
 }
 

@@ -25,11 +25,7 @@ import {
 } from '../../core/policy/findPolicy';
 import { buildPolicyPageLink } from './buildPolicyPageLink';
 import { checkSavedRules } from './checkSavedRules';
-import {
-  neutralizeMarkup,
-  buildNotificationScope,
-  TOPICS,
-} from '../notifications';
+import { buildNotificationScope } from '../notifications';
 import type { PolicyServices } from './authorizePipelineRead';
 import { sendOnce } from './sendOnce';
 
@@ -89,18 +85,13 @@ async function sendFor(
   if (!last) return;
   const notify: Notify = (name, occasion, { title, description }) =>
     notifications.send({
-      recipients: {
-        type: 'entity',
-        entityRef: [...(last.origins[name]?.people ?? [])],
-      },
-      payload: {
-        // If two replicas send it, Backstage keeps one.
-        scope: buildNotificationScope('rule', pipeline, name, occasion),
-        topic: TOPICS.rules,
-        link: buildPolicyPageLink(store, key),
-        title: neutralizeMarkup(`A rule in ${key.pipeline} ${title}`),
-        description: neutralizeMarkup(description),
-      },
+      to: [...(last.origins[name]?.people ?? [])],
+      // If two replicas send it, Backstage keeps one.
+      scope: buildNotificationScope('rule', pipeline, name, occasion),
+      topic: 'rules-weekly',
+      link: buildPolicyPageLink(store, key),
+      title: `A rule in ${key.pipeline} ${title}`,
+      description,
     });
   const paused = await autoApprovals.spotChecks.listPaused(id);
   for (const [name, origin] of Object.entries(last.origins)) {

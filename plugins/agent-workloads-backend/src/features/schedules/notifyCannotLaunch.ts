@@ -1,12 +1,7 @@
 import type { AgentWorkloadSchedule } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
 import { truncate } from '../../core/domain/text';
-import {
-  buildNotificationScope,
-  findScheduleOwner,
-  neutralizeMarkup,
-  TOPICS,
-} from '../notifications';
+import { buildNotificationScope, findScheduleOwner } from '../notifications';
 import type { ScheduleDependencies } from './launchScheduled';
 import {
   getScheduledTemplateName,
@@ -32,20 +27,16 @@ export async function notifyCannotLaunch(
   const title = summarizeWorkloadTemplate(schedule).objective || name;
   try {
     await notifications.send({
-      recipients: { type: 'entity', entityRef },
-      payload: {
-        scope: buildNotificationScope('schedule', uid),
-        topic: TOPICS.runResult,
-        severity: 'high',
-        link: `/agent-workloads/schedules/${path}`,
-        title: neutralizeMarkup(
-          truncate(
-            `A schedule can’t launch: ${title.replace(/\s+/g, ' ')}`,
-            MAX_TITLE_LENGTH,
-          ),
-        ),
-        description: neutralizeMarkup(problem),
-      },
+      to: entityRef,
+      scope: buildNotificationScope('schedule', uid),
+      topic: 'run-result',
+      severity: 'high',
+      link: `/agent-workloads/schedules/${path}`,
+      title: truncate(
+        `A schedule can’t launch: ${title.replace(/\s+/g, ' ')}`,
+        MAX_TITLE_LENGTH,
+      ),
+      description: problem,
     });
   } catch (error) {
     logger.warn(`Failed to notify about a schedule: ${stringifyError(error)}`);

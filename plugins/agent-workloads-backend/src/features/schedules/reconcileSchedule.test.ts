@@ -199,10 +199,8 @@ it('says why a workload can not start, and launches it when it can', async () =>
   expect(send.mock.calls).toMatchObject([
     [
       {
-        recipients: { entityRef: ADA },
-        payload: {
-          description: expect.stringContaining('There is no WorkflowTemplate'),
-        },
+        to: ADA,
+        description: expect.stringContaining('There is no WorkflowTemplate'),
       },
     ],
   ]);
@@ -242,9 +240,7 @@ it.each([
     const send = jest.spyOn(ports.notifications, 'send');
     await pass();
     await pass();
-    expect(send.mock.calls).toMatchObject([
-      [{ recipients: { entityRef: 'group:default/shop' } }],
-    ]);
+    expect(send.mock.calls).toMatchObject([[{ to: 'group:default/shop' }]]);
   },
 );
 

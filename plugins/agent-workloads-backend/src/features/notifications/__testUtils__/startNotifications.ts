@@ -17,6 +17,7 @@ import notificationsPlugin from '@backstage/plugin-notifications-backend';
 import {
   notificationService,
   type NotificationSendOptions,
+  type NotificationService,
 } from '@backstage/plugin-notifications-node';
 import { signalsServiceRef } from '@backstage/plugin-signals-node';
 import type { JsonObject } from '@backstage/types';
@@ -24,6 +25,7 @@ import request from 'supertest';
 import { GroupMembership } from '../../../core/api/gates/GroupMembership';
 import { DatabaseHistory } from '../../../core/storage/history';
 import type { ClusterStore } from '../../../core/kube';
+import { NotificationSender } from '../../../core/wiring/NotificationSender';
 import { NotificationStore } from '../NotificationStore';
 import { Notifier } from '../Notifier';
 import type { NotifierOptions } from '../NotifierContext';
@@ -31,7 +33,10 @@ import { createTestBackend } from '../../../testUtils/createTestBackend';
 import { BatchReader } from '../../batches/BatchReader';
 import { RunSeriesStore } from '../RunSeriesStore';
 
-type Services = Pick<NotifierOptions, 'notifications' | 'log' | 'series'> &
+type Services = { notifications: NotificationService } & Pick<
+  NotifierOptions,
+  'log' | 'series'
+> &
   Pick<ConstructorParameters<typeof GroupMembership>[0], 'auth' | 'catalog'>;
 
 interface SeenNotification {
@@ -110,6 +115,7 @@ export async function startNotifications(options: {
         ...defaults,
         batches: new BatchReader(defaults),
         ...ready,
+        notifications: new NotificationSender(ready.notifications),
         members: new GroupMembership({ ...ready, clock: rest.clock }),
         ...rest,
       }),

@@ -12,9 +12,7 @@ import type { CoreServices } from '../../../core/wiring/createCoreServices';
 import { toLiveSchedule } from '../../schedules';
 import {
   MAX_NOTIFICATION_RECIPIENTS,
-  neutralizeMarkup,
   buildNotificationScope,
-  TOPICS,
 } from '../../notifications';
 import { listDependentEnvironments, UNKNOWN_DATA_LOSS } from './dataLoss';
 
@@ -53,22 +51,13 @@ export async function notifyOwnerChange(
     const getName = await members.loadDisplayNames([by, owner]);
     const query = new URLSearchParams({ cluster, namespace });
     await notifications.send({
-      recipients: {
-        type: 'entity',
-        entityRef: previousOwner ? [owner, previousOwner] : owner,
-        excludeEntityRef: by,
-      },
-      payload: {
-        scope: buildNotificationScope('environment', cluster, namespace),
-        topic: TOPICS.environment,
-        link: `/agent-workloads?${query}`,
-        title: neutralizeMarkup(
-          `${getName(by)} gave ${getName(owner)} the environment ${title}`,
-        ),
-        description: neutralizeMarkup(
-          `Its workloads run in the namespace ${namespace} of the cluster ${cluster}.`,
-        ),
-      },
+      to: previousOwner ? [owner, previousOwner] : owner,
+      except: by,
+      scope: buildNotificationScope('environment', cluster, namespace),
+      topic: 'environment-given',
+      link: `/agent-workloads?${query}`,
+      title: `${getName(by)} gave ${getName(owner)} the environment ${title}`,
+      description: `Its workloads run in the namespace ${namespace} of the cluster ${cluster}.`,
     });
   });
 }
@@ -145,25 +134,18 @@ async function sendRemoval(
   const query = new URLSearchParams({ archived: 'true', cluster, namespace });
   for (const [description, entityRef] of recipientsByText)
     await notifications.send({
-      recipients: {
-        type: 'entity',
-        entityRef: entityRef.slice(0, MAX_NOTIFICATION_RECIPIENTS),
-      },
-      payload: {
-        // A later environment can have the same name.
-        scope: buildNotificationScope(
-          'removal',
-          store.clusterUid,
-          configMap?.metadata.uid ?? namespace,
-        ),
-        topic: TOPICS.removal,
-        severity: 'high',
-        link: `/agent-workloads?${query}`,
-        title: neutralizeMarkup(
-          `${getName(by)} removed the environment ${title}`,
-        ),
-        description: neutralizeMarkup([description, ...dataLoss].join(' ')),
-      },
+      to: entityRef.slice(0, MAX_NOTIFICATION_RECIPIENTS),
+      // A later environment can have the same name.
+      scope: buildNotificationScope(
+        'removal',
+        store.clusterUid,
+        configMap?.metadata.uid ?? namespace,
+      ),
+      topic: 'environment-removed',
+      severity: 'high',
+      link: `/agent-workloads?${query}`,
+      title: `${getName(by)} removed the environment ${title}`,
+      description: [description, ...dataLoss].join(' '),
     });
 }
 
