@@ -17,31 +17,34 @@ export async function checkResults(
   ports: ReconcilerPorts,
   observed: ObservedWorkload,
   signal: AbortSignal,
-): Promise<string[]> {
+): Promise<ObservedWorkload['resultProblems']> {
   const { run, stage, gates } = observed;
   const gatesWithProposal = gates.flatMap(gate =>
     gate.state !== 'opening' && gate.record.proposalDigest
       ? [{ ...gate.record, resolution: getResolution(gate) }]
       : [],
   );
-  if (stage !== 'over' || !run || gatesWithProposal.length === 0) return [];
+  if (stage !== 'over' || !run || gatesWithProposal.length === 0)
+    return undefined;
   const files = openRunFiles(ports, { observed, run, signal });
   const hasReports =
     run.artifacts.some(({ artifact }) => artifact === RESULT_ARTIFACT) ||
     (await files.listGateActions()).some(({ items }) => items.length > 0);
   if (hasReports && !run.request && describeConnectionChange(observed))
-    return [
-      "The results can't be compared with the approval, because the namespace was connected during the run. Check what the steps did",
-    ];
-  if (!hasReports || !files.store || files.run.bucket === undefined) return [];
+    return {
+      message:
+        "The results can't be compared with the approval, because the namespace was connected during the run. Check what the steps did",
+    };
+  if (!hasReports || !files.store || files.run.bucket === undefined)
+    return undefined;
   try {
     const approved = new Set<string>();
     for (const record of gatesWithProposal) {
       const dossier = await files.loadDossier(record);
       if (!dossier.proposal)
-        return [
-          `Somebody changed the proposal of the gate ${record.name} in the S3 bucket, so it can't be compared with the results. Check what the steps did`,
-        ];
+        return {
+          message: `Somebody changed the proposal of the gate ${record.name} in the S3 bucket, so it can't be compared with the results. Check what the steps did`,
+        };
       // Early actions were auto-approved, regardless of how the gate ended.
       listStartedEarlyActions(dossier.actionRecords).forEach(({ action }) =>
         approved.add(action.id),
@@ -56,10 +59,10 @@ export async function checkResults(
   } catch (error) {
     signal.throwIfAborted();
     // The run must end even if S3 is unavailable.
-    return [
-      `The results can't be compared with the approval, because S3 isn't responding: ${stringifyError(
+    return {
+      message: `The results can't be compared with the approval, because S3 isn't responding: ${stringifyError(
         error,
       )}. Check what the steps did`,
-    ];
+    };
   }
 }

@@ -4,28 +4,33 @@ import type { NewCondition } from './conditions';
 
 const MAX_LISTED_IDS = 5;
 
-const ACTIONS_FAILED_MESSAGE = 'Approved actions failed';
-const OUTCOME_UNKNOWN_MESSAGE = 'The outcome of these actions is unknown';
-
 /** Condition reason for when the steps stayed within the approval, but did not complete every action. */
 export const ACTIONS_FAILED = 'ActionsFailed';
 
-/** How the results differ from what was approved. */
+export interface ResultProblems {
+  message: string;
+  /** True if the steps are known to have stayed within the approval. */
+  onlyFailures?: boolean;
+}
+
+/** How the results differ from what was approved. Undefined if they don't. */
 export function findResultProblems(
   approved: ReadonlySet<string>,
   reports: readonly StepReport[],
-): string[] {
-  return [
-    ...findResultViolations(approved, reports),
+): ResultProblems | undefined {
+  const violations = findResultViolations(approved, reports);
+  const message = [
+    ...violations,
     ...describeFailedActions(approved, reports),
     ...reports.flatMap(({ perhapsDone }) =>
       perhapsDone
-        ? `${OUTCOME_UNKNOWN_MESSAGE}: ${formatIdList(
+        ? `The outcome of these actions is unknown: ${formatIdList(
             new Set(perhapsDone),
           )}. Check whether they ran`
         : [],
     ),
-  ];
+  ].join('. ');
+  return message ? { message, onlyFailures: !violations.length } : undefined;
 }
 
 /** A step can report a failed action and still succeed. */
@@ -44,7 +49,7 @@ function describeFailedActions(
   const rest =
     unreported > 0 ? `, and no step reported on ${unreported} more` : '';
   return failed.size > 0
-    ? [`${ACTIONS_FAILED_MESSAGE}: ${failed.size} of ${approved.size}${rest}`]
+    ? [`Approved actions failed: ${failed.size} of ${approved.size}${rest}`]
     : [];
 }
 
@@ -86,15 +91,10 @@ function formatIdList(ids: ReadonlySet<string>): string {
 
 /** The condition `ResultDiffers`. Only runs with a problem have it. */
 export function buildResultDiffersCondition(
-  problems: readonly string[] = [],
+  problems?: ResultProblems,
 ): NewCondition[] {
-  if (problems.length === 0) return [];
-  const onlyFailures = problems.every(problem =>
-    [ACTIONS_FAILED_MESSAGE, OUTCOME_UNKNOWN_MESSAGE].some(start =>
-      problem.startsWith(start),
-    ),
-  );
+  if (!problems) return [];
+  const { message, onlyFailures } = problems;
   const reason = onlyFailures ? ACTIONS_FAILED : 'ResultDiffers';
-  const message = problems.join('. ');
   return [{ type: 'ResultDiffers', status: 'True', reason, message }];
 }

@@ -11,6 +11,7 @@ import type { Workflow, WorkflowTemplate } from '../argo/types';
 import type { Problem } from '../pipeline/problem';
 import type { TemplateLookup } from '../argo/templates/resolveTemplate';
 import type { Run } from '../run/Run';
+import type { ResultProblems } from './findResultProblems';
 import type { Lineage } from './lineage';
 import type { Requester } from './seals/launch';
 import type { WorkloadSeals } from './seals/WorkloadSeals';
@@ -107,7 +108,7 @@ export interface ObservedWorkload {
   /** Why a part of the usage is unavailable for now. Until it is back, no gate is evaluated. */
   usageUnavailable?: string;
   /** What the steps of the ended run did, but should not have done. */
-  resultProblems?: readonly string[];
+  resultProblems?: ResultProblems;
   /** Workflows of this workload that still have the controller's finalizer, including the current attempt's. */
   heldWorkflows: readonly Workflow[];
   /** Messages about records with an invalid seal. Gates have their own. */

@@ -311,7 +311,7 @@ function buildStatusMessage(
   if (phase === 'Completed')
     return [
       describeCompletion(observed.gates).message,
-      ...(observed.resultProblems ?? []),
+      ...(observed.resultProblems ? [observed.resultProblems.message] : []),
     ].join('. ');
   if (observed.effectProblem) return observed.effectProblem.message;
   if (problems.length > 0) return formatProblems(problems);
