@@ -24,20 +24,30 @@ export type ProposalReading = { proposal: Proposal } | { problem: string };
  * @public
  */
 export function parseProposal(text: string): ProposalReading {
+  const json = parseProposalJson(text);
+  if ('problem' in json) return { problem: json.problem };
+  const parsed = proposalSchema.safeParse(withoutNulls(json.value));
+  return parsed.success
+    ? { proposal: parsed.data }
+    : { problem: problemOf(parsed.error) };
+}
+
+/** Parses the JSON of a proposal, without checking its fields. @internal */
+export function parseProposalJson(
+  text: string,
+): { value: unknown } | { problem: string; isTooDeep?: boolean } {
   if (levelsOf(text) > MAX_LEVELS)
-    return { problem: `it has more than ${MAX_LEVELS} nested levels` };
-  let value: unknown;
+    return {
+      problem: `it has more than ${MAX_LEVELS} nested levels`,
+      isTooDeep: true,
+    };
   try {
     // A program that reads a file as plain UTF-8 keeps its byte-order mark.
-    value = exactNumbers(text.replace(/^\uFEFF/, ''));
+    return { value: exactNumbers(text.replace(/^\uFEFF/, '')) };
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     return { problem: `it is not valid JSON: ${reason}` };
   }
-  const parsed = proposalSchema.safeParse(withoutNulls(value));
-  return parsed.success
-    ? { proposal: parsed.data }
-    : { problem: problemOf(parsed.error) };
 }
 
 /** The deepest nesting of lists and objects. A quote that nobody closes must not cost more time. */

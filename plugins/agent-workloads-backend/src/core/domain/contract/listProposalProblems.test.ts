@@ -27,6 +27,10 @@ it.each([
     '{"iban":12345678901234567890}',
     'it is not valid JSON: a number has too many digits. Write it as a string',
   ],
+  [
+    JSON.stringify({ actions: Array(2).fill({ id: TOKEN, title: 'Pay' }) }),
+    'actions[1].id: another action has the same id',
+  ],
   ['\n', 'it is empty'],
   ['['.repeat(100), 'it has more than 64 nested levels'],
 ])('quotes nothing of %j', (text, problem) => {

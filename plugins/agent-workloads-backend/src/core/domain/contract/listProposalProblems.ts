@@ -1,9 +1,10 @@
 import {
+  parseProposalJson,
   problemOf,
   withoutNulls,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ZodError } from 'zod';
-import { parseProposal, proposalSchema } from './proposal';
+import { proposalSchema } from './proposal';
 
 type Issue = ZodError['issues'][number];
 
@@ -16,12 +17,9 @@ const MAX_COUNTED_ISSUES = 10_000;
  * cover. The list quotes no values, because it goes into events, logs and emails.
  */
 export function listProposalProblems(text: string): string[] {
-  const reading = parseProposal(text);
-  if (!('problem' in reading)) return [];
-  if (/^it has more than \d+ nested/.test(reading.problem))
-    return [reading.problem];
-  if (!reading.problem.startsWith('it is not valid JSON'))
-    return listSchemaProblems(JSON.parse(text.trim()));
+  const reading = parseProposalJson(text);
+  if ('value' in reading) return listSchemaProblems(reading.value);
+  if (reading.isTooDeep) return [reading.problem];
   if (text.trim() === '') return ['it is empty'];
   const [start, end] = [text.indexOf('{'), text.lastIndexOf('}') + 1];
   const before = text.slice(0, start).trim();
