@@ -64,12 +64,10 @@ export async function readArchive(
   const stored = await readStored(store, archive, signal);
   if (!Buffer.isBuffer(stored))
     return { files: [], ...stored, processedBytes: archive.bytes };
-  const bytes = await decompress(stored);
-  if (!Buffer.isBuffer(bytes)) {
-    // The list shows the packed size beside it.
-    const problem = bytes.problem === TOO_LARGE ? GROWS : bytes.problem;
-    return { files: [], problem, processedBytes: MAX_UNPACKED_BYTES };
-  }
+  // The list shows the packed size beside the problem.
+  const bytes = await decompress(stored, GROWS);
+  if (!Buffer.isBuffer(bytes))
+    return { files: [], ...bytes, processedBytes: MAX_UNPACKED_BYTES };
   const processedBytes = Math.max(stored.length, bytes.length);
   if (!isTar(bytes)) return { files: [], problem: NOT_TAR, processedBytes };
   const { entries, problem } = readTar(bytes, MAX_FILES);

@@ -40,6 +40,7 @@ export function isTar(bytes: Buffer): boolean {
 /** Removes one layer of gzip, if there is one. */
 export async function decompress(
   stored: Buffer,
+  tooLargeProblem = TOO_LARGE,
 ): Promise<Buffer | { problem: string }> {
   if (!isGzip(stored)) return stored;
   try {
@@ -48,7 +49,7 @@ export async function decompress(
     });
   } catch (error) {
     const isTooLarge = isRecord(error) && error.code === 'ERR_BUFFER_TOO_LARGE';
-    return { problem: isTooLarge ? TOO_LARGE : DAMAGED };
+    return { problem: isTooLarge ? tooLargeProblem : DAMAGED };
   }
 }
 
