@@ -9,6 +9,8 @@ import { identifyChange, type Identity, listBranchPrefixes } from './identity';
 
 export const ACTION_ID = 'pull-request';
 export const ACTION_KIND = 'open-pull-request';
+/** Begins the approval in a pull request's description. Later runs find it by these words, so don't reword them. */
+export const APPROVED_BY = 'Approved in Backstage by ';
 
 const parametersSchema = z.object({
   title: z
@@ -87,7 +89,7 @@ export async function readApprovedChange(
     folder: findFolder(request.target, baseBranch),
     prefixes: listBranchPrefixes(request, baseBranch, branchPrefix),
     patch,
-    approval: `Approved in Backstage by ${approvers} (workload \`${request.jobId}\`).`,
+    approval: `${APPROVED_BY}${approvers} (workload \`${request.jobId}\`).`,
     context: [
       request.requester && `Requested by \`${request.requester}\`.`,
       request.url && `[View the run](${request.url}).`,

@@ -1,8 +1,8 @@
-import type { ApprovedChange } from './ApprovedChange';
+import { APPROVED_BY, type ApprovedChange } from './ApprovedChange';
 import { formatKeys, hash, mergeKeys } from './identity';
 import type { PullRequest } from './providers';
 
-const APPROVAL = /^Approved in Backstage by .*/m;
+const APPROVAL = new RegExp(`^${APPROVED_BY}.*`, 'm');
 const MARKER = /<!-- Agent-Workloads-Keys:[^>]*-->/g;
 
 export interface PullRequestText {

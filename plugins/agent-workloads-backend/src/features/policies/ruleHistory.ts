@@ -7,6 +7,7 @@ import { daysBetween, toLocalDay } from '../../core/domain/rules/days';
 import { overruleWithTeamRules } from '../../core/domain/rules/overruleWithTeamRules';
 import { IGNORED_ERROR_CODE } from '../../core/domain/rules/policyErrors';
 import {
+  RULE_MATCHES,
   RULE_REASON_PREFIX,
   type TeamRule,
 } from '../../core/domain/rules/teamRule';
@@ -274,5 +275,5 @@ function findBlocker(
         code !== IGNORED_ERROR_CODE &&
         !code.startsWith(RULE_REASON_PREFIX),
     )
-    ?.message.replace('An auto-approval rule matches', 'It would match');
+    ?.message.replace(RULE_MATCHES, 'It would match');
 }

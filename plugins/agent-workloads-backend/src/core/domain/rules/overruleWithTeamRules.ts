@@ -19,6 +19,7 @@ import {
 import { toLocalDay } from './days';
 import { measureAction, readStatedCost } from './statedCost';
 import {
+  RULE_MATCHES,
   RULE_REASON_PREFIX,
   type AutoApproval,
   type TeamRule,
@@ -240,7 +241,7 @@ function allowsAction(pipelineVerdict: PolicyVerdict, id: string): boolean {
 function buildBlockedReason(code: string, why: string): PolicyReason {
   return {
     code: `team-${code}`,
-    message: `An auto-approval rule matches, but ${why}.`,
+    message: `${RULE_MATCHES}, but ${why}.`,
   };
 }
 

@@ -9,6 +9,8 @@ export const TEAM_RULES_ENTRYPOINT = 'pass_alone';
 /** The reason code of an auto-approval is this prefix, followed by the name of the rule. */
 export const RULE_REASON_PREFIX = 'rule:';
 
+export const RULE_MATCHES = 'An auto-approval rule matches';
+
 /** A rule in a pipeline's policy that auto-approves actions, as evaluated for one input. */
 export interface TeamRule {
   name: string;
