@@ -1,3 +1,4 @@
+import { findLastingCause } from '../../core/domain/argo/pods/findLastingCause';
 import {
   RISK,
   START_RULE,
@@ -238,8 +239,10 @@ it("says what is stuck after argo resume at a retry's gate", async () => {
   await job.argo(({ spec }) => delete spec.suspend);
   await job.run({ build: 'Pending' });
   await job.argo(() => {});
-  expect((await job.get().expect(200)).body).toMatchObject({
+  const { body } = await job.get().expect(200);
+  expect(body).toMatchObject({
     standing: 'Blocked',
     blocked: expect.stringMatching(/resumed in Argo.*select Run again/),
   });
+  expect(findLastingCause(body.blocked)).toBeDefined();
 });

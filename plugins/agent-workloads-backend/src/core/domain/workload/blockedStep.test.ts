@@ -1,6 +1,9 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { redactText } from '../run/masking/redactText';
 import {
   describeBlockedStep,
+  findBlockerOtherThanLock,
+  findLastingBlocker,
   STEP_BLOCKED,
   withBlockedStep,
 } from './blockedStep';
@@ -51,6 +54,28 @@ describe('blockedText', () => {
     ['nothing if all can start', [step('b', 'Pending')], undefined],
   ])('tells of %s', (_, steps, text) => {
     expect(describeBlockedStep(steps)).toBe(text);
+  });
+});
+
+describe('the readers of the stored message', () => {
+  const write = (message: string) =>
+    describeBlockedStep([step('b', 'Pending', { blocked: { message } })]) ?? '';
+  const missing = write('The Secret key does not exist');
+
+  it('tell a lock from other causes', () => {
+    const lock = write('Waiting for team/Mutex/a lock. Lock status: 0/1');
+    expect(findBlockerOtherThanLock(statusOf(lock))).toBeUndefined();
+    expect(findBlockerOtherThanLock(statusOf(missing))).toBe(missing);
+  });
+
+  it('find a lasting cause', () => {
+    expect(findLastingBlocker(statusOf(missing))?.message).toBe(missing);
+  });
+
+  it("don't take it for a log", () => {
+    expect(redactText(missing, { values: true, logs: false }, '…')).toBe(
+      missing,
+    );
   });
 });
 

@@ -19,6 +19,11 @@ it.each([
   'Unschedulable: 0/1 nodes are available: persistentvolumeclaim "a" not found.',
   'pods "a" is forbidden: failed quota: q: must specify limits.cpu',
   'pods "a" is forbidden: violates PodSecurity "baseline:latest": privileged',
+  'pods "a" is forbidden: violates PodSecurity "restricted:latest": allowPrivilegeEscalation != false (containers "init", "wait" must set securityContext.allowPrivilegeEscalation=false)',
+  'pods "a" is forbidden: maximum cpu usage per Container is 1, but limit is 2',
+  'pods "a" is forbidden: error looking up service account team/a: not found',
+  'pods "a" is forbidden: no PriorityClass with name a was found',
+  "ValidatingAdmissionPolicy 'a' with binding 'b' denied request: no latest tags",
   'admission webhook "a" denied the request: no latest tags',
   quota('limits.memory=2Gi', 'limits.memory=1500Mi'),
 ])('needs a person: %s', text => expect(findCause(text)).toBeDefined());

@@ -1,3 +1,4 @@
+import { describeKubeEvent } from '../../argo/pods/describeKubeEvent';
 import { redactText } from './redactText';
 
 it.each([
@@ -35,3 +36,20 @@ it.each([
 ])('hides the values in %j', (text, shown = text) => {
   expect(redactText(text, { values: false, logs: true }, '…')).toBe(shown);
 });
+
+it.each(['WorkflowFailed', 'WorkflowNodeFailed', 'WorkflowNodeError'])(
+  'hides the log in our text for the event %s',
+  reason => {
+    const message = 'Failed node run.pay: No account 4711';
+    const text = describeKubeEvent({
+      metadata: {},
+      reason,
+      message,
+    });
+    expect(text).not.toContain(reason);
+    expect(text).toContain('4711');
+    expect(redactText(text, { values: true, logs: false }, '…')).not.toContain(
+      '4711',
+    );
+  },
+);

@@ -1,5 +1,6 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ArgoNode, Workflow } from '../../argo/types';
+import { formatResolution } from '../../gate/resolution';
 import { buildShutdownPatch, stopWorkflow } from '../../../kube/stopWorkflow';
 import { buildStartGateNode } from './startGateNode';
 import {
@@ -9,8 +10,13 @@ import {
 } from './suspension';
 
 const AT = '2027-01-01T12:00:00Z';
-const APPROVED = { at: AT, message: 'Approved by grace' };
-const REJECTED = { at: AT, message: 'Rejected by grace' };
+// The real messages, because a start gate's outcome is read from their first word.
+const outcomeOf = (state: 'Approved' | 'Rejected') => ({
+  at: AT,
+  message: formatResolution({ state, by: ['grace'] }),
+});
+const APPROVED = outcomeOf('Approved');
+const REJECTED = outcomeOf('Rejected');
 const RESUMED = { suspend: undefined };
 const TERMINATED = { shutdown: 'Terminate' } as const;
 
