@@ -1,6 +1,7 @@
 import {
   type GateView,
   type WorkloadDetail,
+  PHRASES,
   SPOT_CHECK_REASON_CODE,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Text } from '../shared/hooks/useText';
@@ -142,7 +143,7 @@ export function explainGate(
   const [first] = policy.reasons;
   if (first && rest.length > 0)
     return explain(
-      first.message.startsWith('Needs approval')
+      first.message.startsWith(PHRASES.needsApproval)
         ? first.message
         : t('gate.reason.needed', { why: first.message }),
       rest.filter(({ message }) => message !== first.message),

@@ -1,13 +1,10 @@
+import { PHRASES } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { LogEvent } from '@backstage/plugin-scaffolder-common';
 
 /** The error with which the step `agent-workload:approval` ends its task while people decide. */
 const UNDECIDED = 'UndecidedError';
-/** What that step logs before it cancels its own task. */
-const HOLDING = 'Cancelling this task, so that steps with always()';
-/** What it logs once it lets the task go on, also if nobody had to wait for that. */
-const PASSED = 'The task has passed its approval gate';
 /** Its message links to a page that asks first. The output's link needs only one click. */
-const RETRY_LINK = /\[select Retry]\([^)]*\)/;
+const RETRY_LINK = new RegExp(String.raw`\[${PHRASES.retryLink}]\([^)]*\)`);
 
 /**
  * Returns a stateful mapper for one task's events, which rewrites the failure
@@ -23,8 +20,9 @@ export function createWaitingEventMapper(
   return event => {
     const { type, body } = event;
     if (type === 'recovered') state = 'running';
-    if (type === 'log' && body.message.includes(HOLDING)) state = 'holding';
-    if (type === 'log' && body.message.includes(PASSED))
+    if (type === 'log' && body.message.includes(PHRASES.taskHeld))
+      state = 'holding';
+    if (type === 'log' && body.message.includes(PHRASES.taskPassed))
       approvalStep = body.stepId;
     // Without that flag, the page would stop reading here, and miss why the task ends.
     if (type === 'cancelled' && state === 'holding')

@@ -1,3 +1,4 @@
+import { PHRASES } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import {
   obtainApproval,
@@ -173,8 +174,7 @@ export const createApprovalAction = (
           const { by, comment = '', actions, answers } = approved;
           const names = by.map(await loadDisplayNames(options, ctx, by));
           ctx.logger.info(`Approved by ${names.join(', ') || 'nobody'}`);
-          // The task's page looks for this line, to offer Retry if a later step fails.
-          ctx.logger.info('The task has passed its approval gate');
+          ctx.logger.info(PHRASES.taskPassed);
           ctx.output('decision', 'approve');
           ctx.output('by', by);
           ctx.output('names', names);

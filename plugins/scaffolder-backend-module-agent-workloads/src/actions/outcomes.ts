@@ -1,8 +1,9 @@
-import type {
-  ManifestOutcome,
-  ManifestRequest,
-  ManifestResult,
-  ObjectKey,
+import {
+  type ManifestOutcome,
+  type ManifestRequest,
+  type ManifestResult,
+  type ObjectKey,
+  PHRASES,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 type Outcome = ManifestOutcome['outcome'];
@@ -86,7 +87,7 @@ export function listMessages(objects: readonly ManifestOutcome[]): string[] {
 /** The messages that warn that an object may not work. */
 export function listWarnings({ objects }: ManifestResult): string[] {
   return listMessages(
-    objects.filter(({ message }) => message?.startsWith('Warning: ')),
+    objects.filter(({ message }) => message?.startsWith(PHRASES.warning)),
   );
 }
 

@@ -1,3 +1,4 @@
+import { PHRASES } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
 import type { ActionContext } from '@backstage/plugin-scaffolder-node';
 import { poll } from '../support';
@@ -25,9 +26,8 @@ export async function holdLaterSteps(
   // A task that can't be read may have such steps.
   if (!(await hasLaterStatusCheck(options, ctx).catch(() => true))) return;
   // Without `EXPERIMENTAL_recovery`, the task's page reads no further than the cancellation, so the reason comes first.
-  // Our frontend module recognizes this line, and reads on.
   ctx.logger.info(
-    `Cancelling this task, so that steps with always() or failure() don't run now. ${reason.message}`,
+    `${PHRASES.taskHeld} or failure() don't run now. ${reason.message}`,
   );
   try {
     await cancelTask(options, ctx.task.id);

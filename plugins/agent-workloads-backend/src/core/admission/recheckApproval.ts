@@ -1,3 +1,4 @@
+import { PHRASES } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { canonicalJson } from '../domain/digest';
 import { toLocalTime } from '../domain/workload/gates/buildPolicyInput';
@@ -190,7 +191,8 @@ async function recheckAutoApproval(
 }
 
 function holdForReview(reason: string | undefined): Denial {
-  const why = reason ? `: ${reason.replace(/^Needs approval: |\.$/g, '')}` : '';
+  const framing = new RegExp(`^${PHRASES.needsApproval}: |\\.$`, 'g');
+  const why = reason ? `: ${reason.replace(framing, '')}` : '';
   return hold(
     'ReviewRequired',
     `It was auto-approved, but the policy now asks for a person${why}. To go on, make a new request for people to decide, and delete this one.`,

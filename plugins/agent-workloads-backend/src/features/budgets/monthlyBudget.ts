@@ -1,6 +1,7 @@
-import type {
-  Approval,
-  ApprovalRequest,
+import {
+  type Approval,
+  type ApprovalRequest,
+  PHRASES,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { addDays } from '../../core/domain/rules/days';
 import type { PipelineScope, UsageSum } from '../../core/storage/usage/usage';
@@ -51,7 +52,7 @@ export function formatHold(status: BudgetStatus, record: BudgetRecord): string {
     status,
   )}. The run starts when the budget is raised or the month ends`;
   if (request?.url)
-    return `${why}. Its owner was asked for more: ${request.url}`;
+    return `${why}. Its owner was ${PHRASES.budgetRequested}: ${request.url}`;
   if (problem) return `${why}. Its owner can't be asked for more: ${problem}`;
   return askAgainOn
     ? `${why}. The last request for more wasn't approved. The next one goes out on ${askAgainOn}`

@@ -1,3 +1,4 @@
+import { PHRASES } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ProposedAction } from '../contract/proposal';
 import { computeDigest } from '../digest';
 
@@ -157,24 +158,23 @@ const REPEAT_REVIEW_REASONS: ReadonlyArray<
   [
     'unclear',
     'perhaps-done',
-    'Needs approval: an earlier attempt may have run some of these actions.',
+    `${PHRASES.needsApproval}: an earlier attempt may have run some of these actions.`,
   ],
   [
     'same',
     'same-done',
-    'Needs approval: an earlier attempt ran identical actions under other ids.',
+    `${PHRASES.needsApproval}: an earlier attempt ran identical actions under other ids.`,
   ],
   [
     'changed',
     'done-differently',
-    'Needs approval: an earlier attempt ran some of these actions with different values.',
+    `${PHRASES.needsApproval}: an earlier attempt ran some of these actions with different values.`,
   ],
 ];
 
 const UNKNOWN_HISTORY_REASON = {
   code: 'earlier-unknown',
-  message:
-    "Needs approval: it's unknown what earlier attempts did. Check their results first.",
+  message: `${PHRASES.needsApproval}: it's unknown what earlier attempts did. Check their results first.`,
 };
 
 /** Why the policy can't auto-approve a proposal that follows earlier attempts. */

@@ -3,7 +3,10 @@ import type {
   PolicyReason,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  PHRASES,
+  type WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Proposal } from '../contract/proposal';
 import { listRepeatReviewReasons } from './doneBefore';
 
@@ -12,14 +15,14 @@ const POLICY_MODE_IGNORED_CODES = ['done-differently', 'needs-person'];
 
 const POLICY_UPDATED_REASON = {
   code: 'policy-updated',
-  message: 'Needs approval: the policy was upgraded after this gate opened.',
+  message: `${PHRASES.needsApproval}: the policy was upgraded after this gate opened.`,
 };
 
 export const INCOMPLETE_CODE = 'incomplete';
 
 export const NEEDS_PERSON_REASON = {
   code: 'needs-person',
-  message: "Needs approval: it runs with the approver's permissions.",
+  message: `${PHRASES.needsApproval}: it runs with the approver's permissions.`,
   wouldPass:
     'Actions and templates that the config lists in agentWorkloads.approvals.withoutPeople.',
 };
@@ -56,17 +59,17 @@ export function listManualReviewReasons({
     (limitReached || Boolean(incomplete)) && {
       code: INCOMPLETE_CODE,
       message: limitReached
-        ? 'Needs approval: the run reached its budget, so the result may be incomplete.'
-        : 'Needs approval: the agent says that its result is incomplete.',
+        ? `${PHRASES.needsApproval}: the run reached its budget, so the result may be incomplete.`
+        : `${PHRASES.needsApproval}: the agent says that its result is incomplete.`,
     },
     questions.length > 0 && {
       code: 'question',
-      message: "Needs approval: there's a question to answer.",
+      message: `${PHRASES.needsApproval}: there's a question to answer.`,
     },
     isSentBack &&
       actions.length + questions.length > 0 && {
         code: 'sent-back',
-        message: 'Needs approval: the last proposal was sent back.',
+        message: `${PHRASES.needsApproval}: the last proposal was sent back.`,
       },
     ...(actions.length > 0 && !isOldPolicyGate
       ? listRepeatReviewReasons(gate)

@@ -1,6 +1,7 @@
-import type {
-  GateDecision,
-  Objection,
+import {
+  type GateDecision,
+  type Objection,
+  PHRASES,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type {
   PolicyReason,
@@ -18,13 +19,12 @@ export const OBJECTION_DAYS = 30;
 
 export const OBJECTED_REASON: PolicyReason = {
   code: 'objected',
-  message: `Needs approval: someone objected to the same action within the last ${OBJECTION_DAYS} days.`,
+  message: `${PHRASES.needsApproval}: someone objected to the same action within the last ${OBJECTION_DAYS} days.`,
 };
 
 export const OBJECTIONS_UNREADABLE_REASON: PolicyReason = {
   code: 'objections-unreadable',
-  message:
-    'Needs approval: earlier objections could not be read from the database.',
+  message: `${PHRASES.needsApproval}: earlier objections could not be read from the database.`,
 };
 
 /** The actions of a gate that can't be auto-approved, and why. */

@@ -1,3 +1,4 @@
+import { PHRASES } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type {
   ActionVerdict,
   PolicyAction,
@@ -52,7 +53,7 @@ export function limitAutoApprovals(
     const why = counts && findBlocker(action, autoApproval, usage, facts);
     if (why) {
       const reasons = [
-        { code: 'daily-limit', message: `Needs approval: ${why}.` },
+        { code: 'daily-limit', message: `${PHRASES.needsApproval}: ${why}.` },
       ];
       blocked.push({ id: action.id, verdict: 'review', reasons });
       continue;

@@ -5,6 +5,7 @@ import {
   type ManifestResult,
   type ObjectKey,
   type ObjectReadiness,
+  PHRASES,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { LoggerService } from '@backstage/backend-plugin-api';
 import type { ProvisioningConfig } from '../../../core/config/provisioningConfig';
@@ -150,7 +151,7 @@ export class Provisioner {
       // Not a refusal, because a static volume may be created afterwards.
       const storage = await findStorageProblem(objects, item.manifest);
       if (storage && outcome.outcome !== 'failed')
-        outcome.message = `Warning: ${storage}`;
+        outcome.message = `${PHRASES.warning}${storage}`;
       outcomes.push(outcome);
     }
     // The environment's form then names these conflicts, and its next update may overwrite them.

@@ -3,6 +3,7 @@ import {
   agentWorkloadPipelineGovernPermission,
   ANNOTATIONS,
   LABELS,
+  PHRASES,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   findPipelineManager,
@@ -110,7 +111,7 @@ export async function changePipeline(
   return reserved
     ? {
         ...result,
-        message: `Warning: This changes ${reserved}, which only its author can do without the permission ${GOVERN}`,
+        message: `${PHRASES.warning}This changes ${reserved}, which only its author can do without the permission ${GOVERN}`,
       }
     : result;
 }

@@ -1,3 +1,4 @@
+import { PHRASES } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { randomBytes } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import type {
@@ -114,7 +115,7 @@ export function describeKeptSecret(
     isDeepStrictEqual(values, { ...plan.given })
   )
     return undefined;
-  return `Warning: It differs from app-config, and keeps its values because ${keptBecause}. To replace them, delete the Secret and change the environment again`;
+  return `${PHRASES.warning}It differs from app-config, and keeps its values because ${keptBecause}. To replace them, delete the Secret and change the environment again`;
 }
 
 /** Leaves out labels and annotations: applying the manifest sets them, and they must have one owner. */

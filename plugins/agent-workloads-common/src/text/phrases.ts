@@ -1,0 +1,9 @@
+/** The words by which one package recognizes another's message. Releases have stored them, so don't reword them. @internal */
+export const PHRASES = {
+  needsApproval: 'Needs approval',
+  warning: 'Warning: ',
+  budgetRequested: 'asked for more',
+  taskHeld: 'Cancelling this task, so that steps with always()',
+  taskPassed: 'The task has passed its approval gate',
+  retryLink: 'select Retry',
+} as const;
