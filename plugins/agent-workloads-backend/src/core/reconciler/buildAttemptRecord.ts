@@ -102,6 +102,7 @@ export function buildAttemptRecord(
         : status,
     nodes: readableRun?.graph ?? previous?.nodes ?? [],
     endedBy: (readableRun ?? previous)?.endedBy,
+    pauses: (observed.run ? observed : previous)?.pauses,
     replacedSteps: previous?.replacedSteps,
     artifacts: evidence?.artifacts ?? [],
     // The next attempt repeats them, so a later edit of the Workflow must not replace them.

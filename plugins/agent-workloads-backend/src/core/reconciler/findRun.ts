@@ -18,6 +18,7 @@ import { getRunScope } from '../domain/run/scope';
 import { getRequestKey } from '../domain/run/requestKey';
 import type { Connection } from '../domain/pipeline/connected/Connection';
 import type { RunKind } from '../domain/run/runKind';
+import type { Pauses } from '../domain/run/suspend/trackPauses';
 import { readSuspension } from '../domain/run/start/suspension';
 
 /** The Workflow of an attempt. */
@@ -141,7 +142,12 @@ export function readRun(
   workflow: Workflow,
   workload: AgentWorkload,
   template: WorkflowTemplate | undefined,
-  context: { kind: RunKind; connection?: Connection; attempt?: number },
+  context: {
+    kind: RunKind;
+    connection?: Connection;
+    attempt?: number;
+    pauses?: Pauses;
+  },
 ): Run {
   const { name, uid: workloadUid } = workload.metadata;
   return readWorkflow(workflow, {

@@ -49,6 +49,7 @@ import type { ReconcilerPorts } from './ports';
 import {
   listFailedWorkflowUids,
   readGateRecords,
+  readPauses,
   type ArchiveReader,
 } from './readArchive';
 import { CATALOG_UNAVAILABLE, resolveTarget } from './resolveTarget';
@@ -132,12 +133,22 @@ export async function observe(
   const kind = archived
     ? getArchivedKind(archived)
     : getRunKind(workload, { ...found, connection });
+  const { pauses, hasChanged = false } =
+    found.workflow && kind.usesConnection
+      ? await readPauses(ports, archive, found.workflow, {
+          workload,
+          seals,
+          attempt,
+          connection,
+        })
+      : {};
   const run =
     found.workflow &&
     readRun(found.workflow, started, template, {
       kind,
       connection,
       attempt: external?.attempt,
+      pauses,
     });
   // Nothing is sealed into an external run. Each of its gates takes its terms from the config when it opens.
   const isOwnRun = run !== undefined && kind.isLaunched;
@@ -240,7 +251,8 @@ export async function observe(
             ),
         ),
     archivedGates: records.archived,
-    archiveIsBehind: records.archiveIsBehind,
+    archiveIsBehind: records.archiveIsBehind || hasChanged,
+    pauses,
     heldWorkflows: listOwnedWorkflows(store, workload).filter(({ metadata }) =>
       metadata.finalizers?.includes(ARCHIVE_FINALIZER),
     ),

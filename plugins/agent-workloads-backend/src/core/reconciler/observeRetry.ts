@@ -11,37 +11,24 @@ import { isFromBeforeRetry } from '../domain/workload/externalRun';
 import { inheritGate } from '../domain/workload/gates/inheritGate';
 import { createWorkloadSeals } from '../domain/workload/seals/WorkloadSeals';
 import type { ReconcilerPorts } from './ports';
+import { findPreviousAttempt } from './readArchive';
 
 /** Gives the gates that a retry in Argo didn't reopen their outcomes from the attempt before it. */
 export async function withInheritedGates(
-  { history, sealer, store }: ReconcilerPorts,
+  ports: ReconcilerPorts,
   current: { workload: AgentWorkload; run: Run; attempt: number },
   gates: ObservedGate[],
 ): Promise<ObservedGate[]> {
   const { workload, run, attempt } = current;
   const kept = new Set(run.gates.filter(node => isFromBeforeRetry(node, run)));
   if (kept.size === 0) return gates;
-  const { namespace, name, uid } = workload.metadata;
-  const { clusterUid } = store;
-  // The name comes from the Workflow's UID, so a workload that the cleanup removed had the same.
-  const record =
-    attempt > 1
-      ? await history.get({
-          clusterUid,
-          workloadUid: uid,
-          attempt: attempt - 1,
-        })
-      : await history.findByName({
-          cluster: store.name,
-          namespace,
-          name,
-          exceptUid: uid,
-        });
+  const { namespace } = workload.metadata;
+  const record = await findPreviousAttempt(ports, workload, attempt);
   const previous = record && {
     attempt: record.attempt,
     gates: record.status.gates ?? [],
     parameters: record.parameters ?? record.trace?.parameters?.items,
-    seals: createWorkloadSeals(sealer, clusterUid, {
+    seals: createWorkloadSeals(ports.sealer, ports.store.clusterUid, {
       metadata: { namespace, uid: record.workloadUid },
     }),
   };

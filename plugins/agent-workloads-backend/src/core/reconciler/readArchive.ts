@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import type {
   AgentWorkload,
   WorkloadGate,
@@ -9,9 +10,17 @@ import {
 } from '../domain/gate/restore/restoreDecisions';
 import { restoreRevision } from '../domain/workload/gates/restoreRevision';
 import type { WorkloadSeals } from '../domain/workload/seals/WorkloadSeals';
-import type { History } from '../storage/history/History';
+import type { AttemptRecord, History } from '../storage/history/History';
 import { withArchivedGates } from '../domain/gate/gateWindow';
 import type { ObservedWorkload } from '../domain/workload/observed';
+import { readNodes } from '../domain/argo/nodes/nodes';
+import type { Workflow } from '../domain/argo/types';
+import {
+  isEndedSuspend,
+  trackPauses,
+  type Pauses,
+} from '../domain/run/suspend/trackPauses';
+import type { ReconcilerPorts } from './ports';
 
 /** Limits the length of the parameter that lists consecutive failures. */
 const MAX_FAILED_WORKFLOWS = 10;
@@ -44,6 +53,50 @@ export async function listFailedWorkflowUids(
     .slice(0, success === -1 ? undefined : success)
     .flatMap(({ workflow }) => (workflow ? [workflow.uid] : []))
     .slice(0, MAX_FAILED_WORKFLOWS);
+}
+
+/** The attempt before a retry. An outside run's name comes from its Workflow's UID, so a workload that was removed had the same. */
+export function findPreviousAttempt(
+  { history, store: { clusterUid, name: cluster } }: ReconcilerPorts,
+  { metadata: { namespace, name, uid } }: AgentWorkload,
+  attempt: number,
+): Promise<AttemptRecord | undefined> {
+  return attempt > 1
+    ? history.get({ clusterUid, workloadUid: uid, attempt: attempt - 1 })
+    : history.findByName({ cluster, namespace, name, exceptUid: uid });
+}
+
+/** Brings the archived pauses of an attempt up to date. A retry keeps those of the attempt before it. */
+export async function readPauses(
+  ports: ReconcilerPorts,
+  archive: ArchiveReader,
+  { status }: Workflow,
+  {
+    workload,
+    seals,
+    attempt,
+    connection,
+  }: Pick<ObservedWorkload, 'workload' | 'seals' | 'attempt' | 'connection'>,
+): Promise<{ pauses?: Pauses; hasChanged: boolean }> {
+  const reading = readNodes(status);
+  const ended =
+    'nodes' in reading
+      ? Object.values(reading.nodes).filter(isEndedSuspend)
+      : undefined;
+  const record = await archive.get({ ...seals.scope, attempt });
+  const previous =
+    record || ended?.length === 0
+      ? undefined
+      : await findPreviousAttempt(ports, workload, attempt);
+  const pauses = trackPauses(
+    record?.pauses ?? { ended: previous?.pauses?.ended },
+    {
+      readOnly: connection?.readOnly,
+      ended,
+      gateIds: (record?.status.gates ?? []).map(({ nodeId }) => nodeId),
+    },
+  );
+  return { pauses, hasChanged: !isDeepStrictEqual(pauses, record?.pauses) };
 }
 
 /** Reads gate records from the status. Restores removed decisions, revisions and old outcomes from the archive. */

@@ -110,6 +110,99 @@ it('records that Argo resumed a gate that was left open', async () => {
   expect(run.gate()?.state).toBe('Bypassed');
 });
 
+describe('when the connection becomes writable again', () => {
+  const RESUMED = { node: { phase: 'Succeeded', finishedAt: LATER } };
+  type Run = Awaited<ReturnType<typeof start>>;
+  const connect = (run: Run, connection = writable) => {
+    run.store.connections.set('demo', connection);
+    return run.settle();
+  };
+  const listGates = (run: Run) =>
+    (run.status()?.gates ?? []).map(
+      ({ nodeId, state }) => `${nodeId} ${state}`,
+    );
+  /** Resumes steps while no backend looks. */
+  const resumeUnseen = (run: Run, id: string) => {
+    const next = structuredClone(run.workflow());
+    Object.assign(next.status?.nodes?.[id] ?? {}, RESUMED.node);
+    run.store.put(next);
+  };
+
+  it('keeps a resumed pause through several switches, and still records the bypass beside it', async () => {
+    const run = await start({ hasOpened: false, count: 2 });
+    await connect(run, readOnly);
+    await run.argo(RESUMED);
+    // Argo's time says that this one also ended while the connection was read-only.
+    run.store.connections.set('demo', writable);
+    resumeUnseen(run, 'gate-1');
+    for (const connection of [writable, readOnly, writable]) {
+      await connect(run, connection);
+      expect(listGates(run)).toEqual(['gate-1 Bypassed']);
+    }
+    const { body } = await run.call('get', `${run.path}/attempts/1`);
+    expect(body.nodes).toContainEqual(
+      expect.objectContaining({ id: 'gate-0', suspend: { isGate: false } }),
+    );
+  });
+
+  it('records a bypass that the backend first saw after it had become read-only', async () => {
+    const run = await start({ hasOpened: false });
+    resumeUnseen(run, 'gate-0');
+    await connect(run, readOnly);
+    await connect(run);
+    expect(listGates(run)).toEqual(['gate-0 Bypassed']);
+  });
+
+  it('records a bypass between two read-only times', async () => {
+    const run = await start({ hasOpened: false, gate: { phase: 'Pending' } });
+    await connect(run, readOnly);
+    await connect(run);
+    resumeUnseen(run, 'gate-0');
+    await connect(run, readOnly);
+    await connect(run);
+    expect(listGates(run)).toEqual(['gate-0 Bypassed']);
+  });
+
+  it('keeps a pause that a launched run reached and passed while read-only', async () => {
+    const job = await startJob({ tasks: ['build', 'approve', 'deploy'] });
+    await job.run({ build: 'Running' });
+    job.connect(READ_ONLY);
+    await job.settle();
+    await job.run({
+      build: 'Succeeded',
+      approve: 'Succeeded',
+      deploy: 'Running',
+    });
+    job.connect({});
+    await job.settle();
+    expect(job.status().gates ?? []).toEqual([]);
+  });
+
+  const RETRIED = '2026-11-23T12:20:00Z';
+  it.each([
+    ['keeps a pause that a retry keeps', {}, []],
+    [
+      'records a bypass where a retry has run the pause again',
+      { startedAt: RETRIED, finishedAt: '2026-11-23T12:21:00Z' },
+      ['gate-0 Bypassed'],
+    ],
+  ])('%s', async (_name, node, gates) => {
+    const run = await startPaused();
+    await run.argo({
+      ...RESUMED,
+      status: { phase: 'Failed', finishedAt: LATER },
+    });
+    await connect(run);
+    const retried = structuredClone(run.submitted);
+    Object.assign(retried.status ?? {}, { startedAt: RETRIED });
+    Object.assign(retried.status?.nodes?.['gate-0'] ?? {}, RESUMED.node, node);
+    run.store.put(retried);
+    await run.settle();
+    expect(run.status()?.attempt).toBe(2);
+    expect(listGates(run)).toEqual(gates);
+  });
+});
+
 it('leaves a run at its start gate, although its rule is gone', async () => {
   const job = await startJob({ connection: { approvalRules: [START_RULE] } });
   const before = job.workflow();

@@ -140,13 +140,14 @@ export class AttemptReader {
     const { clusterUid, uid: workloadUid, workflow } = live;
     const isCurrent = attempt === live.attempt;
     if (isCurrent && workflow) {
-      const snapshot = buildLiveAttempt(live, workflow, attempt);
-      if (live.kind.enforcesLimits) return snapshot;
+      if (live.kind.enforcesLimits)
+        return buildLiveAttempt(live, workflow, attempt);
       const record = await this.#history.get({
         clusterUid,
         workloadUid,
         attempt,
       });
+      const snapshot = buildLiveAttempt(live, workflow, attempt, record);
       return { ...snapshot, gates: () => listAllGates(live, record) };
     }
     const key = { clusterUid, workloadUid };
@@ -237,6 +238,7 @@ function buildLiveAttempt(
   live: LiveWorkload,
   workflow: Workflow,
   attempt: number,
+  record?: AttemptRecord,
 ): AttemptSnapshot {
   const { store, workload, kind } = live;
   const { namespace, name, uid } = workload.metadata;
@@ -253,6 +255,7 @@ function buildLiveAttempt(
     connection,
     attempt,
     gates: status?.gates,
+    pauses: record?.pauses,
   });
   const environment = findEnvironment(store, namespace)?.data;
   // Argo's own message names a failed step only by its node ID.

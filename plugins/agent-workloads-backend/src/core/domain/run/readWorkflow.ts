@@ -16,6 +16,7 @@ import { computeProgress } from './buildStepGraph';
 import { isLogArtifact } from './stepLog';
 import type { Connection } from '../pipeline/connected/Connection';
 import { describeSuspendNodes } from './suspend/describeSuspendNodes';
+import type { Pauses } from './suspend/trackPauses';
 import { readGateSite } from './GateSite';
 import { listTimedWaits } from '../argo/nodes/listTimedWaits';
 import { getRunDeadline, getEffectiveSpec } from '../argo/effectiveSpec';
@@ -61,6 +62,7 @@ export function readWorkflow(
     connection?: Connection;
     /** The gate records of its workload. */
     gates?: readonly WorkloadGate[];
+    pauses?: Pauses;
     /** A Workflow that started elsewhere has no label for it. */
     attempt?: number;
   },

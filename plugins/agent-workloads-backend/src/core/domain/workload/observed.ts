@@ -12,6 +12,7 @@ import type { Problem } from '../pipeline/problem';
 import type { TemplateLookup } from '../argo/templates/resolveTemplate';
 import type { Run } from '../run/Run';
 import type { ResultProblems } from './findResultProblems';
+import type { Pauses } from '../run/suspend/trackPauses';
 import type { Lineage } from './lineage';
 import type { Requester } from './seals/launch';
 import type { WorkloadSeals } from './seals/WorkloadSeals';
@@ -80,8 +81,9 @@ export interface ObservedWorkload {
   lookup: TemplateLookup;
   /** Gate records of an ended attempt, from the archive. */
   archivedGates?: WorkloadGate[];
-  /** True if the archive lacks decisions that the status has. */
+  /** True if the archive lacks decisions that the status has, or has other `pauses`. */
   archiveIsBehind: boolean;
+  pauses?: Pauses;
   /** Terms for the gates of this attempt, and where they are stricter than the workload's own. */
   terms: GateTerms;
   tightened: string[];

@@ -12,6 +12,7 @@ import type { RunOutputs } from '../../domain/run/readRunOutputs';
 import type { Submission } from '../../domain/run/readSubmission';
 import type { RunParameter } from '../../domain/run/runParameters';
 import type { RunTrace } from '../../domain/run/runTrace';
+import type { Pauses } from '../../domain/run/suspend/trackPauses';
 import type { Lineage } from '../../domain/workload/lineage';
 import type { Search } from '../../domain/workload/parseSearch';
 import { type Trigger } from '../../domain/run/triggerLabels';
@@ -74,6 +75,7 @@ export interface AttemptRecord extends AttemptKey {
   artifacts: RunArtifact[];
   /** Absent in old rows. */
   trace?: RunTrace;
+  pauses?: Pauses;
   /** The values that the attempt started with, including defaults. Absent in old rows. */
   parameters?: RunParameter[];
   /** Absent if there are none, and in old rows. */

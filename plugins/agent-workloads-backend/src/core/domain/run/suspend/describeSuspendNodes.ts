@@ -16,6 +16,7 @@ import {
 import { isInExitHandler, locateNode } from '../../argo/nodes/locateNode';
 import { decideNextSteps } from './decideNextSteps';
 import { toQuestion } from './questions';
+import { isEndedSuspend, toPauseKey, type Pauses } from './trackPauses';
 import type { RunKind } from '../runKind';
 
 export type SuspendDetails = NonNullable<NodeView['suspend']>;
@@ -25,6 +26,7 @@ interface SuspendContext {
   connection?: Connection;
   /** The nodes that have a gate record in this attempt. */
   recordedGates?: readonly string[];
+  pauses?: Pauses;
 }
 
 const DESCRIPTION_ANNOTATION = 'workflows.argoproj.io/description';
@@ -50,7 +52,7 @@ function describeSuspendNode(
   workflow: Workflow,
   nodes: Readonly<Record<string, ArgoNode>>,
   node: ArgoNode,
-  { kind, connection, recordedGates = [] }: SuspendContext,
+  { kind, connection, recordedGates = [], pauses }: SuspendContext,
 ): SuspendDetails {
   const spec = getEffectiveSpec(workflow);
   const location = locateNode(workflow, nodes, node);
@@ -59,17 +61,21 @@ function describeSuspendNode(
     outputs: node.outputs,
   };
   const duration = resolveDuration(location.template, node, spec);
+  const isRecorded = recordedGates.includes(node.id);
+  const wasPause =
+    isEndedSuspend(node) && pauses?.ended.includes(toPauseKey(node));
   const isGate =
     !kind.usesConnection ||
     // Without its connection, a gate that is already open can't be told from a pause.
     !connection ||
     // A gate from before the connection became read-only must still record how it ends.
-    (connection.readOnly === true && recordedGates.includes(node.id)) ||
-    isGateStep(connection, {
-      pipeline: workflow.spec.workflowTemplateRef?.name,
-      step: location.calls?.[0]?.task.name ?? node.displayName,
-      template: { ...template, suspend: { duration } },
-    });
+    (connection.readOnly === true && isRecorded) ||
+    ((isRecorded || !wasPause) &&
+      isGateStep(connection, {
+        pipeline: workflow.spec.workflowTemplateRef?.name,
+        step: location.calls?.[0]?.task.name ?? node.displayName,
+        template: { ...template, suspend: { duration } },
+      }));
   const supplied =
     !kind.hasProposals && isGate ? listSuppliedOutputs(template) : [];
   const allowRollback = kind.allowsRollback;
