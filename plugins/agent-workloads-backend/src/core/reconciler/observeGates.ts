@@ -141,7 +141,10 @@ async function compareEvidence(
   const { kind, connection, settings } = context.observed;
   const change =
     describeConnectionChange(context.observed) ??
-    describeReadOnly(connection, 'decide');
+    describeReadOnly(
+      connection,
+      context.run.isAwaitingStart ? 'start' : 'decide',
+    );
   // An invalid proposal can end its gate, so an agent's run waits as it does for S3.
   if (change)
     return {

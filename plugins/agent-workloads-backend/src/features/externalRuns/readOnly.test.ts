@@ -154,8 +154,8 @@ describe('when the connection becomes writable again', () => {
   });
 
   it('records a bypass between two read-only times', async () => {
-    const run = await start({ hasOpened: false, gate: { phase: 'Pending' } });
-    await connect(run, readOnly);
+    const run = await startPaused();
+    await run.argo({ node: { phase: 'Pending' } });
     await connect(run);
     resumeUnseen(run, 'gate-0');
     await connect(run, readOnly);
@@ -211,6 +211,60 @@ it('leaves a run at its start gate, although its rule is gone', async () => {
   expect(job.status().message).toContain('read-only');
   expect(await job.decide('approve')).toBe(409);
   expect(job.workflow()).toBe(before);
+});
+
+it.each(['its first start', 'a retry'])(
+  'advises only a writable connection for a run that waits for %s, and that works',
+  async when => {
+    const connection = { approvalRules: [START_RULE] };
+    const job = await startJob({ connection });
+    if (when === 'a retry') {
+      await job.decide('approve');
+      await job.run({ build: 'Failed' });
+      await job.post('/retry', { attempt: 1 }).expect(200);
+      await job.argo(() => {});
+    }
+    job.connect(READ_ONLY);
+    await job.settle();
+    const { nodeId, evidenceDigest, problem } = job.waiting() ?? {};
+    const { stop, delete: remove } = (await job.get()).body.controls.refusals;
+    const vote = await job.post(
+      `/gates/${nodeId}/decisions`,
+      { decision: 'approve', evidenceDigest },
+      'grace',
+    );
+    for (const text of [
+      job.status().message,
+      problem,
+      stop,
+      remove,
+      vote.body.error.message,
+      checkLeftovers(job.store, readOnly)[0]?.reason,
+    ]) {
+      expect(text).toContain('make the connection writable again');
+      expect(text).not.toMatch(/argo (resume|stop|terminate)/);
+    }
+
+    job.connect(connection);
+    await job.settle();
+    expect(await job.decide('approve')).toBe(201);
+    job.store.stepPods.length = 0;
+    await job.argo(() => {});
+    expect(job.workflow().spec.suspend).toBeUndefined();
+  },
+);
+
+it('gives the same advice in an emergency stop, for a retry that has not started', async () => {
+  const job = await startJob();
+  await job.run({ build: 'Failed' });
+  await job.post('/retry', { attempt: 1 }).expect(200);
+  job.connect(READ_ONLY);
+  await job.settle();
+  const stop = { scope: {}, reason: 'Incident' };
+  const { body } = await job.call('post', '/emergency-stops', stop);
+  expect(body.notStopped).toMatchObject([
+    { message: expect.stringContaining("can't start or end this run") },
+  ]);
 });
 
 it('refuses to delete a launched run that waits at a gate', async () => {

@@ -64,7 +64,7 @@ export function checkLeftovers(
       warning: true,
       reason: `Backstage can't start, approve or stop ${formatNames(
         runs,
-      )}. Continue or end them in Argo, and delete those that never started`,
+      )}. If one waits to start or to be retried, make the connection writable again, because Argo's commands can leave it stuck. Continue or end the others in Argo, and delete those without a Workflow`,
     });
   const schedules = store.schedules.cache.list(namespace);
   if (schedules.length > 0)

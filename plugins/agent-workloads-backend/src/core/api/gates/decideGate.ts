@@ -93,6 +93,7 @@ import { limitToConnection } from '../artifacts/limitToConnection';
 import type { Connection } from '../../domain/pipeline/connected/Connection';
 import { describeConnectionChange } from '../../domain/run/runKind';
 import { describeReadOnly } from '../../domain/pipeline/connected/readOnly';
+import { isStartGate } from '../../domain/run/start/startGateId';
 
 /** The reconciler writes the status often. More conflicts in a row have another cause. */
 const MAX_TRIES = 6;
@@ -213,7 +214,10 @@ async function checkDecision(
 ): Promise<boolean> {
   const { workload, gate } = pending;
   const connection = getConnection(workload.store, workload.resource.namespace);
-  const readOnly = describeReadOnly(connection, 'decide');
+  const readOnly = describeReadOnly(
+    connection,
+    isStartGate(gate.nodeId) ? 'start' : 'decide',
+  );
   if (readOnly) throw new ConflictError(readOnly);
   checkRecordLimit(workload.stored, request);
   if (request.decision === 'claim' && request.assignee) {

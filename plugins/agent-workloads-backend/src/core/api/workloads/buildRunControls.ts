@@ -24,6 +24,7 @@ import type { CallerWith } from './CallerResolver';
 import { describeMissingPipeline } from './describeMissingPipeline';
 import type { LiveWorkload } from './LiveWorkloads';
 import { describeReadOnly } from '../../domain/pipeline/connected/readOnly';
+import { isAwaitingStart } from '../../domain/run/start/suspension';
 
 /** What people can do with a whole workload. */
 export const CONTROL_PERMISSIONS = {
@@ -102,12 +103,14 @@ export function buildRunControls(
 
 /** Deleting a launched workload also deletes its Workflow, which would end the run. */
 export function findReadOnlyRefusal(
-  { store, stored, kind }: LiveWorkload,
+  { store, stored, kind, workflow }: LiveWorkload,
   action: keyof typeof CONTROL_PERMISSIONS,
 ): string | undefined {
   const connection = getConnection(store, stored.metadata.namespace);
-  if (action !== 'delete')
-    return describeReadOnly(connection, action === 'stop' ? 'stop' : 'launch');
+  if (action === 'runAgain') return describeReadOnly(connection, 'launch');
+  if (kind.isLaunched && workflow && isAwaitingStart(workflow))
+    return describeReadOnly(connection, 'start');
+  if (action === 'stop') return describeReadOnly(connection, 'stop');
   const { argoWorkflow, phase } = stored.status ?? {};
   return kind.isLaunched && argoWorkflow && !isFinalPhase(phase)
     ? describeReadOnly(connection, 'delete')

@@ -352,7 +352,8 @@ function describeReadOnlyLeftover({
   run,
   stop,
 }: ObservedWorkload): string | undefined {
-  return run?.isAwaitingStart || (stop && !run?.shutdown)
+  if (run?.isAwaitingStart) return describeReadOnly(connection, 'start');
+  return stop && !run?.shutdown
     ? describeReadOnly(connection, 'decide')
     : undefined;
 }

@@ -4,7 +4,10 @@ const CONSEQUENCES = {
   launch: "Backstage can't start runs there. Use Argo",
   decide:
     "Backstage can't continue or end this run. Use argo resume or argo stop",
-  stop: "Backstage can't stop its runs. Use argo stop or argo terminate",
+  // Resuming a retry in Argo jams it, and Argo doesn't stop a suspended run.
+  start:
+    "Backstage can't start or end this run, and Argo's commands can leave it stuck. Ask an administrator to make the connection writable again",
+  stop: "Backstage can't stop its runs. Use argo stop or argo terminate. To end a run at its start gate, make the connection writable again",
   delete:
     "Backstage can't delete a workload whose run hasn't ended. Stop the run in Argo first",
   write: "Backstage can't change its Workflows",
