@@ -87,13 +87,18 @@ export class Admin {
     world.startReplica();
   }
 
-  /** Restarts with a changed connection, or without it, and gives the new leader time to act on that. */
+  /** Restarts with a changed connection, or without it. */
   async setConnection(changed: ConnectionChange | undefined): Promise<void> {
+    await this.restartAfter(world => world.setConnection(changed));
+  }
+
+  /** Makes a change while no replica runs, and gives the new leader time to act on it. */
+  async restartAfter(change: (world: World) => void): Promise<void> {
     const world = this.#world;
     // The replicas share the connections, so one that a fault has started meanwhile must end too.
     for (const replica of world.replicas)
       if (replica.state !== 'crashed') await replica.shutDown();
-    world.setConnection(changed);
+    change(world);
     world.startReplica();
     await this.#people.wait(2);
   }

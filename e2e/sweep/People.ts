@@ -243,6 +243,13 @@ export class People {
     }
   }
 
+  /** Waits until the backend has had the time to see what has happened, also after a fault. */
+  async untilCaughtUp(): Promise<void> {
+    await this.wait(1);
+    // A new leader may only just have taken over.
+    await this.#world.recovery?.then(() => this.wait(3));
+  }
+
   /** Votes once the gate is open, and tries again for as long as it stays open. */
   async vote(given: Vote): Promise<void> {
     const vote = { comment: 'Reviewed', ...given };

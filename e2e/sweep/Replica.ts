@@ -37,7 +37,13 @@ const READS =
   /^(read|list|find|get|namespaceExists|apiFetch|discover|check|may|open)/;
 const SHUTDOWN_GRACE_MS = 3_000;
 /** These methods of the cluster store make no call. Nothing waits for a Kubernetes event or reads one. */
-const LOCAL = ['watches', 'findPattern', 'getPatternStatus', 'recordEvent'];
+const LOCAL = [
+  'watches',
+  'findPattern',
+  'getPatternStatus',
+  'countExternalLists',
+  'recordEvent',
+];
 
 /** One process of the real backend. It reaches the world only through the network. */
 export class Replica implements Host {
@@ -88,7 +94,7 @@ export class Replica implements Host {
         logger,
         actions: this.#remote('scaffolder', scaffolder),
         scaffolder: this.#remote('scaffolder', scaffolder),
-        ...(world.story.hasRetry && {
+        ...((world.story.hasRetry || world.story.hasReadOnlyTime) && {
           notifications: this.#remote('notifications', world.notifications),
         }),
       } as unknown as TestBackendOptions['backstage'],
@@ -183,7 +189,9 @@ export class Replica implements Host {
             value.call(target, (namespace: string) =>
               network.send(this, () => listener(namespace)),
             );
-        if (LOCAL.includes(name)) return value.bind(target);
+        // A call has one reply, and this list has pages.
+        if (LOCAL.includes(name) || name === 'listFinishedWorkflows')
+          return value.bind(target);
         return (...args: Array<Argument | undefined>) => {
           const [first] = args;
           const isDryRun = args.some(argument => argument?.dryRun);

@@ -27,6 +27,7 @@ export class Team {
   readonly #world: World;
   readonly #workflows = new Map<string, Workflow>();
   readonly #retried = new Set<string>();
+  #mayFinish = false;
 
   constructor(world: World) {
     this.#world = world;
@@ -82,12 +83,12 @@ export class Team {
   }
 
   /** `argo resume` */
-  resume(run: string): void {
+  resume(run: string, kind: 'bypassed' | 'unpaused' = 'bypassed'): void {
     const workflow = structuredClone(this.#workflows.get(run));
     const gate = workflow && getGate(workflow);
     if (!workflow || gate?.phase !== 'Running') return;
     Object.assign(gate, { phase: 'Succeeded', finishedAt: this.#now() });
-    this.#world.record({ kind: 'bypassed', run });
+    this.#world.record({ kind, run });
     this.#put(workflow);
   }
 
@@ -102,13 +103,19 @@ export class Team {
     });
   }
 
-  /** One turn of Argo's controller. A slow step takes one turn, and fails until the run is retried. */
+  finishSlowSteps(): void {
+    this.#mayFinish = true;
+  }
+
+  /** One turn of Argo's controller. In a story with a retry, a slow step takes one turn, and fails until the run is retried. */
   advance(): void {
-    const { tasks } = this.#world.story;
-    const slow = tasks.filter(({ isSlow }) => isSlow);
+    const { tasks, hasRetry } = this.#world.story;
+    const slow = tasks.filter(
+      ({ isSlow }) => isSlow && (hasRetry || this.#mayFinish),
+    );
     for (const [run, workflow] of this.#workflows) {
       const { spec } = workflow;
-      const end = this.#retried.has(run) ? 'Succeeded' : 'Failed';
+      const end = hasRetry && !this.#retried.has(run) ? 'Failed' : 'Succeeded';
       const next = advanceWorkflow(workflow, {
         tasks,
         spec,

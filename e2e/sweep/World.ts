@@ -13,6 +13,7 @@ import {
   FakeClock,
   InMemoryArtifactStore,
   InMemoryClusterStore,
+  READ_ONLY,
   type TestBackendOptions,
   type Workflow,
 } from './backend';
@@ -95,6 +96,8 @@ export class World {
   });
   /** Called at the moment when the cluster stores a stop. */
   onStopped: (() => Promise<void>) | undefined;
+  /** Set once a fault has struck. It ends when the backend has had the time to recover. */
+  recovery: Promise<void> | undefined;
   readonly database: Database;
   readonly clock = new FakeClock(START);
   readonly cluster = new InMemoryClusterStore({ now: () => this.clock.now() });
@@ -240,6 +243,7 @@ export class World {
       templates: pipeline ? [{ name: pipeline, parameters }] : [],
       requiredApprovals: story.approvals ?? 1,
       approvalRules: story.job?.hasStartRule ? [withAuthors(START_RULE)] : [],
+      ...(story.hasReadOnlyTime && { showAllRuns: true }),
       ...changed,
     });
     const [pattern] = cluster.patterns;
@@ -256,6 +260,19 @@ export class World {
     if (changed)
       cluster.connections.set(NAMESPACE, aConnectedNamespace(connection));
     else cluster.connections.delete(NAMESPACE);
+  }
+
+  setReadOnly(): void {
+    const entry = {
+      namespace: NAMESPACE,
+      owner: CONNECTED.owner,
+      readOnly: true,
+    };
+    this.settings = { ...SETTINGS, config: { connectedNamespaces: [entry] } };
+    this.cluster.connections.set(
+      NAMESPACE,
+      aConnectedNamespace({ ...entry, ...READ_ONLY }),
+    );
   }
 
   /** Edits the Namespace that the story's pattern matches. Without an owner, it loses its label. */

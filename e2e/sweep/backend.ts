@@ -33,7 +33,10 @@ export type {
   ArgoNode,
   Workflow,
 } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/argo/types';
-export { aConnectedNamespace } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/aConnectedNamespace';
+export {
+  aConnectedNamespace,
+  READ_ONLY,
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/aConnectedNamespace';
 export { InMemoryObjects } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/__testUtils__/InMemoryObjects';
 export type { KubeObject } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/ClusterObjects';
 export type { KindInfo } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/kinds';

@@ -310,6 +310,7 @@ const INVARIANTS: Record<string, Invariant> = {
   *"the record says who ended a team's gate"({ story, events, endings = [] }) {
     if (!story.isConnected || story.hasRetry || has(events, 'launched')) return;
     for (const { run, gates } of endings) {
+      if (has(events, 'unpaused', { run })) continue;
       const decided = has(events, 'resumed', { run }) ? 'Approved' : 'Rejected';
       const truth = has(events, 'bypassed', { run }) ? 'Bypassed' : decided;
       const recorded = gates.map(({ state }) => state).join();
@@ -319,6 +320,25 @@ const INVARIANTS: Record<string, Invariant> = {
         gates.some(({ outcome }) => outcome?.state === 'Approved')
       )
         yield `the bypassed ${run} has the outcome Approved`;
+    }
+  },
+
+  *'a pause stays a pause, and only a bypass is reported'({
+    story,
+    events,
+    endings = [],
+  }) {
+    if (!story.hasReadOnlyTime) return;
+    for (const { run, gates } of endings) {
+      const isReported = select(events, 'notified').some(
+        ({ title }) => title.startsWith('Gate bypassed') && title.includes(run),
+      );
+      const isPause = has(events, 'unpaused', { run });
+      // Documented loss: a restore forgets which steps were pauses.
+      if (isPause && has(events, 'restored')) continue;
+      if (isPause && gates.length > 0) yield `${run} has a gate`;
+      if (isReported && !has(events, 'bypassed', { run }))
+        yield `${run} was reported as bypassed`;
     }
   },
 

@@ -10,6 +10,8 @@ import type { Policy } from './policies';
 export type Happening =
   | { kind: 'launched' | 'finished' | 'bypassed' | 'removed'; run: string }
   | { kind: 'retried'; run: string }
+  // `argo resume` at a step that is no gate.
+  | { kind: 'unpaused'; run: string }
   | { kind: 'retrying' | 'retryAccepted' | 'runningAgain'; run: string }
   | { kind: 'retryRefused'; run: string; error: string }
   | { kind: 'stepStarted'; run: string; step: string; hasOldPod?: boolean }

@@ -43,7 +43,8 @@ export async function play(
       when: fault.when ?? 'before',
       spring(replica) {
         world.note(`FAULT ${fault.name}`);
-        resolve(fault.strike(world, replica as Replica, call.index));
+        world.recovery = fault.strike(world, replica as Replica, call.index);
+        resolve(world.recovery);
       },
     };
     return undefined;

@@ -19,6 +19,8 @@ export interface Story {
   hasPattern?: boolean;
   /** The team retries its run in Argo. Notifications are calls too, and the checker sees them. */
   hasRetry?: boolean;
+  /** The connection becomes read-only, and writable again. Here too, the checker sees notifications. */
+  hasReadOnlyTime?: boolean;
   /** Backstage launches the runs in that namespace, and Argo keeps their pods. */
   job?: {
     /** A `beforeStart` rule matches them. */
@@ -287,4 +289,41 @@ export const STORIES: Story[] = [
   },
   aRetryStory('retry-approved', 'approve', 'production'),
   aRetryStory('retry-rejected', 'reject', 'staging'),
+  {
+    name: 'read-only',
+    isConnected: true,
+    hasReadOnlyTime: true,
+    tasks: [
+      { name: 'gate', gate: true },
+      { ...ACT, isSlow: true },
+    ],
+    async play(people, team, admin) {
+      team.submit('left-open');
+      await people.untilOpen('left-open');
+      await admin.restartAfter(world => world.setReadOnly());
+      people.backUp();
+      for (const run of ['paused', 'approved', 'raced']) team.submit(run);
+      await people.untilCaughtUp();
+      team.resume('left-open');
+      team.resume('paused', 'unpaused');
+      await people.untilCaughtUp();
+      people.backUp();
+      // The connection is writable, but no backend has recorded the gate.
+      await admin.restartAfter(world => {
+        world.setConnection({});
+        team.resume('raced');
+      });
+      await people.vote(approval('approved', 'grace'));
+      team.finishSlowSteps();
+      await Promise.all(
+        Object.keys(this.expected).map(run => people.finish(run)),
+      );
+    },
+    expected: {
+      'left-open': 'Completed',
+      paused: 'Completed',
+      approved: 'Completed',
+      raced: 'Completed',
+    },
+  },
 ];
