@@ -118,11 +118,54 @@ it('shows a failure with its log and a pause, and notifies, with nothing but the
   expect(portal.log).not.toMatch(/forbidden|isn't allowed/i);
 });
 
-it('approves nothing when it becomes writable and read-only again, and names what is left', async () => {
-  await team.add(anArgoObject('WorkflowTemplate', 'release', PAUSES));
+it('keeps a pause that was resumed before the connection became writable', async () => {
+  const container = {
+    image: 'agent-workloads/busybox:1',
+    command: ['sleep', '900'],
+  };
+  await team.add(
+    anArgoObject('Workflow', 'resumed', {
+      entrypoint: 'main',
+      templates: [
+        {
+          name: 'main',
+          steps: [
+            [{ name: 'pause', template: 'pause' }],
+            [{ name: 'work', template: 'work' }],
+          ],
+        },
+        { name: 'pause', suspend: {} },
+        { name: 'work', container },
+      ],
+    }),
+    anArgoObject('WorkflowTemplate', 'release', PAUSES),
+  );
+  await untilRun('resumed', ({ wait, state }) => wait && state !== 'Pending');
+  await team.argo('resume', 'resumed');
+  const { name } = await untilRun('resumed', ({ wait }) => !wait);
+  const run = { ...place, name };
+  await until(
+    'the step after the pause runs',
+    async () =>
+      (
+        await petra.client.getAttempt(run, 1)
+      ).nodes.some(({ type, phase }) => type === 'Pod' && phase === 'Running'),
+    WAIT_MS,
+  );
+
   await team.connect();
   await restartWith({ ...WRITABLE, templates: ['release'] });
   await untilRun('pauses', ({ state }) => state === 'Suspended');
+  await team.argo('terminate', 'resumed');
+  await until(
+    'the end of the run is recorded',
+    async () => (await petra.client.getWorkload(run)).phase === 'Failed',
+    WAIT_MS,
+  );
+  expect((await petra.client.getWorkload(run)).gateHistory).toEqual([]);
+});
+
+it('approves nothing when it becomes read-only again, and names what is left', async () => {
   const rita = await Person.signIn(portal.url, 'rita');
   await rita.client.launch(
     {
