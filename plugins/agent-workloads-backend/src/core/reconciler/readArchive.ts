@@ -89,7 +89,9 @@ export async function readPauses(
       ? undefined
       : await findPreviousAttempt(ports, workload, attempt);
   const pauses = trackPauses(
-    record?.pauses ?? { ended: previous?.pauses?.ended },
+    record
+      ? record.pauses ?? {}
+      : previous && { ended: previous.pauses?.ended },
     {
       readOnly: connection?.readOnly,
       ended,

@@ -145,12 +145,12 @@ describe('when the connection becomes writable again', () => {
     );
   });
 
-  it('records a bypass that the backend first saw after it had become read-only', async () => {
+  it('keeps a pause that had ended when the backend first saw its run', async () => {
     const run = await start({ hasOpened: false });
     resumeUnseen(run, 'gate-0');
     await connect(run, readOnly);
     await connect(run);
-    expect(listGates(run)).toEqual(['gate-0 Bypassed']);
+    expect(listGates(run)).toEqual([]);
   });
 
   it('records a bypass between two read-only times', async () => {

@@ -16,14 +16,17 @@ export function toPauseKey({ id, startedAt }: ArgoNode): string {
 /**
  * Adds the steps that have ended between two reconciles in a read-only connection. Argo's times prove nothing, because
  * whoever resumes a step writes them. So a step that ends while the backend restarts for a switch counts as a gate.
+ * Without `before`, the run is new to the backend, and has had no gate that anybody could bypass.
  */
 export function trackPauses(
-  before: Partial<Pauses>,
+  before: Partial<Pauses> | undefined,
   now: { readOnly?: boolean; ended?: ArgoNode[]; gateIds: string[] },
 ): Pauses | undefined {
-  const { ended = [] } = before;
-  const first = now.ended?.map(({ id }) => id).concat(now.gateIds);
-  const except = now.readOnly ? before.except ?? first : undefined;
+  const { ended = [] } = before ?? {};
+  const first = before
+    ? now.ended?.map(({ id }) => id).concat(now.gateIds)
+    : [];
+  const except = now.readOnly ? before?.except ?? first : undefined;
   if (!except) return ended.length > 0 ? { ended } : undefined;
   const added = (now.ended ?? []).filter(({ id }) => !except.includes(id));
   return { ended: [...new Set([...ended, ...added.map(toPauseKey)])], except };
