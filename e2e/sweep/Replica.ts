@@ -38,6 +38,7 @@ const READS =
 const SHUTDOWN_GRACE_MS = 3_000;
 /** These methods of the cluster store make no call. Nothing waits for a Kubernetes event or reads one. */
 const LOCAL = [
+  'resolve',
   'watches',
   'findPattern',
   'getPatternStatus',

@@ -1,10 +1,11 @@
+import { execSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { afterAll, assert, beforeAll, expect, it } from 'vitest';
 import { BRANCH } from '../../gitops/GitRepository';
 import { startGitHost, type GitHost } from '../../gitops/startGitHost';
 import { Person } from '../../Person';
-import { KubeApi } from './support/KubeApi';
+import { adminKubeconfig, KubeApi } from './support/KubeApi';
 import { kubectl } from './support/kubectl';
 import { groupsOf, PROVISIONER, ROOT } from './support/portalAccount';
 import { USERS } from './support/portalApi';
@@ -290,6 +291,48 @@ it("connects twenty more from pull requests, with the company's base and without
   const output = await run(['apply', '-k', join(git.folder, FOLDER)]);
   expect(output.match(/configmap\/company created/g)).toHaveLength(MORE.length);
   for (const name of MORE) await untilListed(name, 'example');
+});
+
+it('warns no other team when a team leaves with an unfinished run', async () => {
+  const [namespace = ''] = MORE;
+  const place = { cluster: CLUSTER, namespace };
+  await run(['-n', namespace, 'apply', '-f', '-'], {
+    apiVersion: 'argoproj.io/v1alpha1',
+    kind: 'WorkflowTemplate',
+    metadata: { name: 'waits' },
+    spec: { entrypoint: 'main', templates: [{ name: 'main', suspend: {} }] },
+  });
+  await untilListed(namespace, 'waits');
+  const { name } = await petra.client.launch(
+    { ...place, objective: 'Try it', pipeline: { name: 'waits' } },
+    { idempotencyKey: randomUUID() },
+  );
+  const read = () => petra.client.getWorkload({ ...place, name });
+  const polling = { timeout: WAIT_MS, interval: 1000 };
+  await expect.poll(read, polling).toMatchObject({ phase: 'Suspended' });
+
+  // Kubernetes deletes a namespace's objects in any order.
+  await run(['-n', namespace, 'delete', 'rolebindings', '--all']);
+  await run(['delete', 'namespace', namespace, '--wait=false']);
+  await expect
+    .poll(async () => (await read()).message, polling)
+    .toContain('Kubernetes is deleting the namespace');
+  expect((await petra.client.listPipelines({})).incomplete).toEqual([]);
+  expect(JSON.stringify(await petra.client.listClusters())).not.toContain(
+    'RoleBinding',
+  );
+
+  const { sections } = await petra.client.getSetup();
+  const line = sections
+    .flatMap(({ lines }) => lines)
+    .find(({ what }) => what === `${namespace}: Deletion`);
+  execSync(line?.cure?.[0] ?? 'false', {
+    env: { ...process.env, KUBECONFIG: adminKubeconfig() },
+  });
+  await expect.poll(read, polling).toMatchObject({
+    archived: true,
+    finishedAt: expect.any(String),
+  });
 });
 
 it('names a labelled namespace without a RoleBinding on the Setup page', async () => {

@@ -236,7 +236,9 @@ export class InMemoryClusterStore implements ClusterStore {
   }
 
   async readTemplate(ref: ObjectRef): Promise<WorkflowTemplate | undefined> {
-    return this.templates.get(ref);
+    return this.#stored.get(keyOf('WorkflowTemplate', ref)) as
+      | WorkflowTemplate
+      | undefined;
   }
 
   async readWorkflow(ref: ObjectRef): Promise<Workflow | undefined> {

@@ -6,6 +6,7 @@ import {
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { mockServices } from '@backstage/backend-test-utils';
+import { findWorkloadGaps } from '../api/inventory/cacheGaps';
 import { systemClock } from '../runtime/Clock';
 import { retryOnConflict } from '../runtime/retryOnConflict';
 import { aDecision, aGate, aWorkflow, aWorkload } from '../../testUtils';
@@ -597,6 +598,73 @@ it("checks a pattern's namespace again after a 403, and holds up no other", asyn
   } finally {
     await close();
   }
+});
+
+describe.each<[string, Partial<ConnectOptions>]>([
+  ['a list of environments', { namespaces: ['demo', 'team'] }],
+  ['a selector', { namespaces: [], namespaceSelector: 'argo' }],
+  ['its name', { connections: [aConnectedNamespace({ namespace: 'team' })] }],
+  [
+    'a pattern',
+    {
+      patterns: [
+        {
+          ...aConnectedNamespace({ namespace: 'te*' }),
+          label: { key: 'argo' },
+          excludedNamespaces: [],
+        },
+      ],
+    },
+  ],
+])('without access to a namespace that it watches by %s', (_by, options) => {
+  const findGaps = async (deletionTimestamp?: string) => {
+    const items = ['demo', 'team'].map(name => ({
+      metadata: {
+        name,
+        uid: name,
+        resourceVersion: '1',
+        labels: { argo: '' },
+        ...(name === 'team' && { deletionTimestamp }),
+      },
+    }));
+    const { store, close } = await anApi(({ path, query }) => {
+      if (path.includes('/team/')) return [403, status(403)];
+      if (query.has('watch')) return () => {};
+      if (path.endsWith('/kube-system'))
+        return [200, { metadata: { uid: 'cluster' } }];
+      if (path.endsWith('/selfsubjectaccessreviews'))
+        return [201, { status: { allowed: false } }];
+      if (path === '/api/v1/namespaces/team') return [200, items[1]];
+      const metadata = { resourceVersion: '1' };
+      return [
+        200,
+        { metadata, items: path === '/api/v1/namespaces' ? items : [] },
+      ];
+    }, options);
+    store.start();
+    const isSettled = (kind: 'workloads' | 'workflows') =>
+      store.resolve('demo', [kind]).isListed &&
+      (store.resolve('team', [kind]).problem?.reason ?? 'NotListed') !==
+        'NotListed';
+    try {
+      await until(() => isSettled('workloads') && isSettled('workflows'));
+      const clusters = new Map([[store.name, store]]);
+      const find = () => findWorkloadGaps(clusters, { includes: () => true });
+      // A pattern's namespace can be unbound before the cluster-wide lists have ended.
+      await until(() => !JSON.stringify(find()).includes('not listed yet'));
+      return find();
+    } finally {
+      await close();
+    }
+  };
+
+  it('says that lists are incomplete', async () => {
+    expect(await findGaps()).toHaveLength(1);
+  });
+
+  it('warns nobody if the namespace is being deleted', async () => {
+    expect(await findGaps('2026-11-23T12:00:00Z')).toEqual([]);
+  });
 });
 
 it('sends no write to the Workflows or pods of a read-only connection, whatever its role allows', async () => {

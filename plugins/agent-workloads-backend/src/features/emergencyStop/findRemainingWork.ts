@@ -4,8 +4,9 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ForwardedError } from '@backstage/errors';
 import type { WorkloadResource } from '../../core/api/permissions/resource';
-import { findReadOnlyRefusal } from '../../core/api/workloads/buildRunControls';
+import { getWorkflowOperation } from '../../core/api/workloads/buildRunControls';
 import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import { describeReadOnly } from '../../core/domain/pipeline/connected/readOnly';
 import { getErrorMessage, truncate } from '../../core/domain/text';
 import { isExternalRun } from '../../core/domain/workload/externalRun';
 import {
@@ -14,6 +15,7 @@ import {
   toStopTarget,
 } from '../../core/domain/workload/storedStops';
 import { isReachable } from '../../core/kube/Clusters';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
 import type { StopRegistry } from '../../core/kube/StopRegistry';
 import { mapLimited } from '../../core/storage/runFiles/mapLimited';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
@@ -126,8 +128,11 @@ export async function listRunningActions(
 /** The runs that were launched before their connection became read-only. */
 function listReadOnlyRuns(workloads: readonly LiveWorkload[]): NotStopped[] {
   return workloads.filter(hasActiveRun).flatMap(live => {
-    const { resource } = live;
-    const reason = findReadOnlyRefusal(live, 'stop');
+    const { store, resource } = live;
+    const operation = getWorkflowOperation(live, 'stop');
+    const reason =
+      operation &&
+      describeReadOnly(getConnection(store, resource.namespace), operation);
     return reason
       ? {
           resource,

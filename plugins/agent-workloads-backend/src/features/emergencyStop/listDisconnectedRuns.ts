@@ -30,9 +30,13 @@ export async function listDisconnectedRuns(
       );
       if (!record) continue;
       const { owner, requester } = record;
+      const reason =
+        kind === 'unknown'
+          ? `the backend doesn't know yet whether its namespace ${namespace} is connected. If it is, the stop reaches it then. Or use argo terminate`
+          : `its namespace ${namespace} isn't connected. Give the namespace its label again, so that the stop reaches it, or use argo terminate`;
       found.push({
         resource: { cluster, namespace, name, owner, requester },
-        message: `The workload ${name} may still run, because its namespace ${namespace} isn't connected. Give the namespace its label again, so that the stop reaches it, or use argo terminate`,
+        message: `The workload ${name} may still run, because ${reason}`,
       });
     }
   }

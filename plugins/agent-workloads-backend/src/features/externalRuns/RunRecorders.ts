@@ -186,11 +186,13 @@ export class RunRecorders {
 
   #isAvailable(namespace: string): boolean {
     const found = this.#store.resolve(namespace, RECORDED_KINDS);
-    // `onNamespaceChange` reports when a pattern's namespace is listed, so nothing has to poll for it.
+    // A pattern's namespace can lack access for months. `onNamespaceChange` reports when that ends, so nothing polls.
     return (
       found.kind === 'connected' &&
       found.connection.showAllRuns === true &&
-      (found.isListed || !found.pattern)
+      (found.isListed ||
+        !found.pattern ||
+        found.problem?.reason === 'NotListed')
     );
   }
 

@@ -119,7 +119,7 @@ it("keeps a team's gates out of policy trials", async () => {
 
 it('says that it no longer follows a run in a namespace that it stopped watching', async () => {
   const run = await start();
-  jest.spyOn(run.store, 'watches').mockReturnValue(false);
+  run.store.disconnect('demo');
   jest.spyOn(run.store.workloads, 'get').mockReturnValue(undefined);
   const { body } = await run.call('get', run.path);
   expect(body.message).toMatch(/no longer connected/);

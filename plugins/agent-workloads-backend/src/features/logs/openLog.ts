@@ -112,6 +112,8 @@ async function openRaw(
   if (replaced) return openReplacedLog(replaced, ref, options);
   const stored = findStoredLog(services, ref, snapshot, step, options);
   const { view, kind } = snapshot;
+  // A running step's attempt also comes from the archive while the cache lacks its namespace.
+  if (view.archived && !step.ended) services.liveWorkloads.assertMissing(ref);
   const pod =
     view.archived && !kind?.usesConnection
       ? undefined

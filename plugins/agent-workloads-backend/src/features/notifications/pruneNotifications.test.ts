@@ -10,7 +10,7 @@ const RECENT = '2026-11-22T00:00:00Z';
 it('deletes only the records that can no longer prevent a repetition, on every page', async () => {
   const db = openTestDatabase();
   const log = new NotificationStore(db);
-  const store = new InMemoryClusterStore();
+  const store = new InMemoryClusterStore({ namespaces: ['demo', 'other'] });
   let count = 0;
   const record = (
     name: string,

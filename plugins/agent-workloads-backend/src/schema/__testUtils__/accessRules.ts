@@ -2,7 +2,6 @@ import { aCronWorkflow } from '../../features/cronWorkflows/__testUtils__/aCronW
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import type { CallerKind } from './callers';
 import {
-  aLaunch,
   aPipeline,
   BATCH,
   GRACE,
@@ -242,7 +241,7 @@ export const ACCESS_RULES: Record<string, AccessRule> = {
   },
   getGateReport: list(['environment.read']),
   getInsights: list(['read']),
-  createWorkload: users(['create'], { body: aLaunch('new') }),
+  createWorkload: users(['create'], ({ launch }) => ({ body: launch('new') })),
   getWorkload: anyone(['read'], run('waiting')),
   getAttempt: anyone(['read'], run('waiting')),
   listEvents: anyone(['read'], run('waiting')),
@@ -321,9 +320,9 @@ export const ACCESS_RULES: Record<string, AccessRule> = {
   },
   listSchedules: list(['read']),
   getSchedule: anyone(['read'], schedule),
-  createSchedule: users(['schedule', 'create'], {
-    body: { launch: aLaunch('weekly'), timing: TIMING },
-  }),
+  createSchedule: users(['schedule', 'create'], ({ launch }) => ({
+    body: { launch: launch('weekly'), timing: TIMING },
+  })),
   changeSchedule: users(['read', 'schedule', 'create'], {
     ...schedule,
     body: { generation: 1, timing: { schedule: '0 7 * * *' } },

@@ -5,8 +5,11 @@ import {
   LABELS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { parse } from 'yaml';
+import type { Connection } from '../../core/domain/pipeline/connected/Connection';
+import { aCronWorkflow } from '../../features/cronWorkflows/__testUtils__/aCronWorkflow';
 import { aPastGate } from '../../features/policies/__testUtils__/pastGates';
 import { anEnvironment, aTemplate } from '../../testUtils';
+import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import { aDagSpec, advanceWorkflow } from '../../testUtils/advanceWorkflow';
 import { allowIf, CREDENTIALS } from './callers';
 import { PullRequestStore } from '../../features/pullRequests';
@@ -29,13 +32,18 @@ export const REQUEST = {
   title: 'Old logs',
   actions: [{ id: '1', title: 'Delete them' }],
 };
-export const aLaunch = (name?: string, pipeline = PIPELINE) => ({
+export const aLaunch = (
+  name?: string,
+  pipeline = PIPELINE,
+  isConnected = false,
+) => ({
   cluster: 'embedded',
   namespace: 'demo',
   name,
   objective: 'Refund late parcels',
   pipeline: { name: pipeline },
-  ...(pipeline !== 'change' && { targetUrls: ['https://shop.example/'] }),
+  ...(pipeline !== 'change' &&
+    !isConnected && { targetUrls: ['https://shop.example/'] }),
 });
 export const BATCH = {
   launch: aLaunch(undefined, 'change'),
@@ -55,8 +63,14 @@ const APPROVALS = parse(readExample('approvals/pipeline.yaml'));
 
 export type BusyPortal = Awaited<ReturnType<typeof startBusyPortal>>;
 
-/** A portal with an object of every kind in the namespace `demo`, so that each operation has something to act on. */
-export async function startBusyPortal(engines: Engines) {
+/**
+ * A portal with an object of every kind in the namespace `demo`, so that each operation has something to act on.
+ * With a connection, it has those that a connected namespace can have.
+ */
+export async function startBusyPortal(
+  engines: Engines,
+  connection?: Partial<Connection>,
+) {
   const portal = await startPortal('demo', engines);
   const { store, backend } = portal;
   /** Calls an operation with all permissions. */
@@ -79,15 +93,20 @@ export async function startBusyPortal(engines: Engines) {
     return { uid: metadata.uid, gate, path };
   };
 
-  putEnvironment(portal);
+  const launch = (name: string, pipeline = PIPELINE) =>
+    aLaunch(name, pipeline, connection !== undefined);
+
+  if (connection) putConnection(portal, connection);
+  else putEnvironment(portal);
   await putPastGates(portal);
   for (const name of ['waiting', 'approved', 'ended'])
-    await call('createWorkload', { body: aLaunch(name) });
-  await call('createWorkload', { body: aLaunch('stopped', 'runaway') });
-  const approval = await call('requestApproval', { body: REQUEST });
-  const batch = await call('createBatch', { body: BATCH });
+    await call('createWorkload', { body: launch(name) });
+  await call('createWorkload', { body: launch('stopped', 'runaway') });
+  const none = connection && { id: 'none' };
+  const approval = none ?? (await call('requestApproval', { body: REQUEST }));
+  const batch = none ?? (await call('createBatch', { body: BATCH }));
   const schedule = await call('createSchedule', {
-    body: { launch: aLaunch('nightly'), timing: TIMING },
+    body: { launch: launch('nightly'), timing: TIMING },
   });
   backend.controllers.start();
   await settle(portal);
@@ -117,11 +136,34 @@ export async function startBusyPortal(engines: Engines) {
     schedule: schedule.uid,
     stop: stop.id,
   };
-  return { ...portal, call, findRun, ids };
+  return { ...portal, call, findRun, launch, ids };
 }
 
 export const aPipeline = (name: string) =>
   aTemplate({ metadata: { name, uid: name }, spec: aDagSpec(TASKS) });
+
+function putConnection({ store }: Portal, settings: Partial<Connection>): void {
+  const connection = aConnectedNamespace({
+    approvers: ['group:default/risk'],
+    templates: [{ name: '*', parameters: ['*'] }],
+    artifacts: { bucket: 'artifacts', prefix: '' },
+    showAllRuns: true,
+    ...settings,
+  });
+  if (connection.pattern)
+    store.patterns.push({
+      ...connection,
+      namespace: connection.pattern,
+      label: { key: 'connected' },
+      excludedNamespaces: [],
+    });
+  store.connect(connection);
+  for (const name of [PIPELINE, 'runaway']) {
+    const template = aPipeline(name);
+    store.put({ ...template, spec: { ...template.spec, arguments: {} } });
+  }
+  store.cronWorkflows.receive(aCronWorkflow({ name: 'backup' }), false);
+}
 
 function putEnvironment({ store, objects }: Portal): void {
   const environment = anEnvironment({

@@ -13,6 +13,7 @@ import {
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getConnection } from '../../kube/namespaces/getConnection';
+import { requireNamespace } from '../../kube/namespaces/requireNamespace';
 import {
   assertCanReadArtifacts,
   getRunFiles,
@@ -92,7 +93,6 @@ import { readGateContext } from '../artifacts/readGateContext';
 import { limitToConnection } from '../artifacts/limitToConnection';
 import type { Connection } from '../../domain/pipeline/connected/Connection';
 import { describeConnectionChange } from '../../domain/run/runKind';
-import { describeReadOnly } from '../../domain/pipeline/connected/readOnly';
 import { isStartGate } from '../../domain/run/start/startGateId';
 
 /** The reconciler writes the status often. More conflicts in a row have another cause. */
@@ -213,12 +213,10 @@ async function checkDecision(
   request: DecisionRequest,
 ): Promise<boolean> {
   const { workload, gate } = pending;
-  const connection = getConnection(workload.store, workload.resource.namespace);
-  const readOnly = describeReadOnly(
-    connection,
-    isStartGate(gate.nodeId) ? 'start' : 'decide',
-  );
-  if (readOnly) throw new ConflictError(readOnly);
+  const { store, resource } = workload;
+  const operation = isStartGate(gate.nodeId) ? 'start' : 'decide';
+  requireNamespace(store, resource.namespace, 'write', { operation });
+  const connection = getConnection(store, resource.namespace);
   checkRecordLimit(workload.stored, request);
   if (request.decision === 'claim' && request.assignee) {
     await checkAssignee(context, pending, request.assignee);

@@ -345,36 +345,19 @@ describe('with a pattern for ClusterWorkflowTemplates', () => {
 const NAMESPACE = { apiVersion: 'v1', kind: 'Namespace' };
 const manifests = [{ ...NAMESPACE, metadata: { name: 'later' } }];
 
-it.each<[Method, string, object | undefined]>([
-  ['post', '/clusters/embedded/manifests/plan', { manifests }],
-  ['post', '/clusters/embedded/manifests/apply', { manifests }],
-  ['post', '/clusters/embedded/manifests/apply', { manifests: [template] }],
-  [
-    'post',
-    '/clusters/embedded/manifests/status',
-    { objects: [{ ...NAMESPACE, name: 'demo' }] },
-  ],
-  ['delete', '/environments/embedded/demo', undefined],
-  ['post', '/environments/embedded/demo/prepare', undefined],
-  ['post', '/environments/embedded/demo/trial', undefined],
-  ['post', '/environments/embedded/demo/network-preview', { values: {} }],
-  ['get', '/pipelines/embedded/demo/cleanup/form', undefined],
-  ['get', '/pipelines/embedded/demo/cleanup/policy', undefined],
-  ['post', '/batches', { launch: LAUNCH, targets: ['component:default/shop'] }],
-  [
-    'post',
-    '/approvals',
-    {
-      ...PLACE,
-      title: 'Refund',
-      actions: [{ id: 'a', type: 'refund', title: 'Refund' }],
-    },
-  ],
-])('refuses %s %s', async (method, path, sent) => {
-  const { status, body } = await call(method, path, sent);
-  expect(body.error.message).toContain('is a connected namespace');
-  expect(status).toBe(409);
-});
+it.each([
+  ['plan', { manifests }],
+  ['apply', { manifests }],
+  ['status', { objects: [{ ...NAMESPACE, name: 'demo' }] }],
+])(
+  "refuses a connection's own Namespace in manifests/%s",
+  async (step, sent) => {
+    const path = `/clusters/embedded/manifests/${step}`;
+    const { status, body } = await call('post', path, sent);
+    expect(body.error.message).toContain('is a connected namespace');
+    expect(status).toBe(409);
+  },
+);
 
 it.each([
   ['a pause', { inline: { suspend: { duration: '5' } } }, true],

@@ -221,12 +221,6 @@ describe('POST /clusters/{cluster}/pipelines/lint', () => {
     expect(body.error.message).toContain('Choose one of these: embedded');
   });
 
-  it('says that it can not know yet, rather than that a template is missing', async () => {
-    api.store.templates.synced = false;
-    const { status } = await lint({ manifest: {}, namespace: 'demo' });
-    expect(status).toBe(503);
-  });
-
   it('takes manifests that are larger than forms, and refuses those that no cluster takes', async () => {
     const manifest = (size: number) => ({
       kind: 'Pod',

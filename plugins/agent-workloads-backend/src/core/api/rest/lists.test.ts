@@ -500,14 +500,6 @@ describe('GET /pipelines/activity', () => {
     });
   });
 
-  it('reports a namespace that it cannot read', async () => {
-    api.store.workloads.unlisted.set('demo', 'forbidden');
-    expect((await get(PATH)).body).toMatchObject({
-      restricted: false,
-      incomplete: [{ namespace: 'demo' }],
-    });
-  });
-
   it('takes at most 30 pipelines', async () => {
     expect((await get(PATH + ',a/b/c'.repeat(28))).status).toBe(200);
     expect((await get(PATH + ',a/b/c'.repeat(29))).status).toBe(400);

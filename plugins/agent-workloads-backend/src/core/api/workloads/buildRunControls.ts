@@ -23,7 +23,7 @@ import type { WorkloadPermission } from '../permissions/WorkloadPermissions';
 import type { CallerWith } from './CallerResolver';
 import { describeMissingPipeline } from './describeMissingPipeline';
 import type { LiveWorkload } from './LiveWorkloads';
-import { describeReadOnly } from '../../domain/pipeline/connected/readOnly';
+import type { WorkflowOperation } from '../../domain/pipeline/connected/readOnly';
 import { isAwaitingStart } from '../../domain/run/start/suspension';
 
 /** What people can do with a whole workload. */
@@ -43,7 +43,8 @@ export function buildRunControls(
   ran: AgentWorkloadSpec = live.spec,
 ): RunControls {
   const { store, stored, attempt, requests, stopRequest } = live;
-  const refusal = findWriteRefusal(store, stored.metadata.namespace);
+  const { namespace } = stored.metadata;
+  const refusal = findWriteRefusal(store, namespace);
   const findDenial = (
     action: keyof typeof CONTROL_PERMISSIONS,
     answer: AttemptRequestOutcome,
@@ -54,14 +55,15 @@ export function buildRunControls(
     );
     if (missing) return formatMissingPermission(CONTROL_PERMISSIONS[missing]);
     return answer.kind === 'record'
-      ? findReadOnlyRefusal(live, action)
+      ? findWriteRefusal(store, namespace, getWorkflowOperation(live, action))
+          ?.message
       : answer.message;
   };
   const findStartDenial = (answer: AttemptRequestOutcome) =>
     findDenial('runAgain', answer) ??
     (caller.person &&
       findLauncherDenial(
-        getConnection(store, stored.metadata.namespace),
+        getConnection(store, namespace),
         stored.spec.orchestration.workflowTemplateRef,
         caller.person,
       )) ??
@@ -101,19 +103,17 @@ export function buildRunControls(
   };
 }
 
-/** Deleting a launched workload also deletes its Workflow, which would end the run. */
-export function findReadOnlyRefusal(
-  { store, stored, kind, workflow }: LiveWorkload,
+/** What an action does to the workload's Workflow, if anything. Deleting a launched workload would end its run. */
+export function getWorkflowOperation(
+  { stored, kind, workflow }: LiveWorkload,
   action: keyof typeof CONTROL_PERMISSIONS,
-): string | undefined {
-  const connection = getConnection(store, stored.metadata.namespace);
-  if (action === 'runAgain') return describeReadOnly(connection, 'launch');
-  if (kind.isLaunched && workflow && isAwaitingStart(workflow))
-    return describeReadOnly(connection, 'start');
-  if (action === 'stop') return describeReadOnly(connection, 'stop');
+): WorkflowOperation | undefined {
+  if (action === 'runAgain') return 'launch';
+  if (kind.isLaunched && workflow && isAwaitingStart(workflow)) return 'start';
+  if (action === 'stop') return 'stop';
   const { argoWorkflow, phase } = stored.status ?? {};
   return kind.isLaunched && argoWorkflow && !isFinalPhase(phase)
-    ? describeReadOnly(connection, 'delete')
+    ? 'delete'
     : undefined;
 }
 

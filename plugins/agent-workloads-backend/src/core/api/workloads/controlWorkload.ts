@@ -38,7 +38,7 @@ import type { LiveWorkload } from './LiveWorkloads';
 import { describeParameterChange, computeNextValues } from './nextValues';
 import {
   CONTROL_PERMISSIONS,
-  findReadOnlyRefusal,
+  getWorkflowOperation,
   formatMissingPermission,
   listRequiredPermissions,
 } from './buildRunControls';
@@ -307,8 +307,8 @@ async function readAuthorized(
 ): Promise<LiveWorkload> {
   const found = await services.liveWorkloads.readUncached(ref, caller);
   assertPermitted(found, caller);
-  const readOnly = findReadOnlyRefusal(found, caller.action);
-  if (readOnly) throw new ConflictError(readOnly);
+  const operation = getWorkflowOperation(found, caller.action);
+  requireNamespace(found.store, ref.namespace, 'write', { operation });
   return found;
 }
 

@@ -9,7 +9,11 @@ import {
   type WorkloadPage,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { computeStanding } from '../../domain/workload/standing';
-import { findKnownConnection } from '../../kube/namespaces/getConnection';
+import { getClusterOrThrow } from '../../kube/Clusters';
+import {
+  findKnownConnection,
+  getConnection,
+} from '../../kube/namespaces/getConnection';
 import type {
   AttemptRecord,
   ArchivedRunScope,
@@ -348,10 +352,8 @@ export async function loadAttempt(
       ? await attempts.getLive(found.live, ref.attempt)
       : await readArchived(context, found.record, ref.attempt);
   if (!snapshot) throw attemptNotFoundError(ref.name, ref.attempt);
-  return limitToConnection(
-    snapshot,
-    findKnownConnection(context.clusters, ref),
-  );
+  const store = getClusterOrThrow(context.clusters, ref.cluster);
+  return limitToConnection(snapshot, getConnection(store, ref.namespace));
 }
 
 /** A large record takes long to read, so this reuses the one that named the workload. */

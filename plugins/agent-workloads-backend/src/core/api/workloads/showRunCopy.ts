@@ -1,6 +1,7 @@
 import type { AttemptView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isListedTemplate } from '../../domain/pipeline/connected/listedTemplates';
 import { copyConnectedRun } from '../../domain/workload/launch/copyConnectedRun';
+import { getConnection } from '../../kube/namespaces/getConnection';
 import {
   createTemplateLookup,
   describeUnreadableTemplates,
@@ -17,18 +18,13 @@ export function showRunCopy(
   mask: TextMask | undefined,
 ): Pick<AttemptView, 'copy' | 'copyProblem'> {
   const store = clusters.get(cluster);
-  const found = store?.resolve(namespace, ['templates']);
-  const connection = found?.kind === 'connected' ? found.connection : undefined;
+  const connection = store && getConnection(store, namespace);
   if (connection?.readOnly)
     return { copyProblem: `The namespace ${namespace} is connected read-only` };
   if (submission?.usesTemplate === false)
     return {
       copyProblem:
         'This Workflow defines its own steps, and Backstage launches only templates',
-    };
-  if (found?.kind === 'unknown')
-    return {
-      copyProblem: `The backend hasn't read the namespace ${namespace} yet`,
     };
   if (!store || !connection)
     return { copyProblem: `The namespace ${namespace} isn't connected` };
@@ -52,7 +48,7 @@ export function showRunCopy(
     return {
       copyProblem:
         describeUnreadableTemplates(store, namespace, ref) ??
-        (found?.isListed
+        (store.resolve(namespace, ['templates']).isListed
           ? `The template ${ref.name} doesn't exist`
           : `${unreadable} right now`),
     };

@@ -104,5 +104,5 @@ export function describeConnectionChange(run: {
   if (run.kind.usesConnection === Boolean(run.connection)) return undefined;
   return run.connection
     ? "The run started in an environment, whose files and policies Backstage can't read now that the namespace is connected. Remove it from connectedNamespaces until the run has ended"
-    : 'The namespace is no longer connected, so it has no approvers. Connect it again, or continue the run with argo resume';
+    : 'The namespace is no longer connected, so it has no approvers. Connect it again. Except at a start gate, argo resume also continues the run';
 }

@@ -6,6 +6,10 @@ import {
   ServiceUnavailableError,
 } from '@backstage/errors';
 import { formatLabel } from '../../domain/pipeline/connected/patterns';
+import {
+  describeReadOnly,
+  type WorkflowOperation,
+} from '../../domain/pipeline/connected/readOnly';
 import type { ClusterStore } from '../ClusterStore';
 import { findEnvironment } from '../templates';
 import { createUnknownNamespaceError } from './getConnection';
@@ -24,6 +28,8 @@ interface Options {
   kinds?: readonly CachedKind[];
   /** Also refuses a read while these caches may be out of date. */
   mustBeCurrent?: boolean;
+  /** What a write makes the backend do to a Workflow. A read-only connection refuses that. */
+  operation?: WorkflowOperation;
   /** Refuses a namespace that the backend doesn't watch, with the error of a missing object. */
   notFound?: () => Error;
 }
@@ -44,7 +50,9 @@ export function requireNamespace(
       ? findLaunchRefusal(store, name, namespace)
       : undefined) ??
     findReadRefusal(store, name, namespace, options) ??
-    (access === 'read' ? undefined : findWriteRefusal(store, name));
+    (access === 'read'
+      ? undefined
+      : findWriteRefusal(store, name, options.operation));
   if (refusal) throw refusal;
   if (namespace.kind === 'unmanaged' && options.notFound)
     throw options.notFound();
@@ -55,10 +63,12 @@ export function requireNamespace(
 export function findWriteRefusal(
   store: ClusterStore,
   name: string,
+  operation?: WorkflowOperation,
 ): Error | undefined {
   if (store.writeProblem)
     return new ServiceUnavailableError(store.writeProblem);
-  const { kind, pattern, problem } = store.resolve(name, ['workloads']);
+  const namespace = store.resolve(name, ['workloads']);
+  const { kind, pattern, problem } = namespace;
   if (kind === 'unmanaged' && pattern)
     return new NotFoundError(
       `The namespace ${name} isn't connected, so Backstage can't change its workloads. Give it its pattern's label, or use Argo`,
@@ -72,7 +82,11 @@ export function findWriteRefusal(
         name,
       )}. Ask an administrator to check the Setup page`,
     );
-  return undefined;
+  const readOnly =
+    operation &&
+    namespace.kind === 'connected' &&
+    describeReadOnly(namespace.connection, operation);
+  return readOnly ? new ConflictError(readOnly) : undefined;
 }
 
 /** Throws while the first lists are missing. Unlike `requireNamespace`, it tells a caller without permissions no reason. */

@@ -53,7 +53,7 @@ const TASKS = [
   { name: 'review', gate: true, after: ['propose'] },
 ];
 /** These methods of the cluster store make no call. */
-const LOCAL = ['watches', 'findPattern', 'onNamespaceChange'];
+const LOCAL = ['resolve', 'watches', 'findPattern', 'onNamespaceChange'];
 
 /**
  * A cluster, a bucket and a database that replicas of the whole backend share, with a fake clock. Each run proposes

@@ -13,10 +13,12 @@ const CONSEQUENCES = {
   write: "Backstage can't change its Workflows",
 };
 
+export type WorkflowOperation = keyof typeof CONSEQUENCES;
+
 /** Says what Backstage can't do, and what to use instead. Undefined unless the connection is read-only. */
 export function describeReadOnly(
   connection: Connection | undefined,
-  operation: keyof typeof CONSEQUENCES,
+  operation: WorkflowOperation,
 ): string | undefined {
   return connection?.readOnly
     ? `The namespace ${connection.namespace} is connected read-only, so ${CONSEQUENCES[operation]}`
