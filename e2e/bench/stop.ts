@@ -127,7 +127,7 @@ async function main(): Promise<void> {
   );
   const terminated = performance.now() - start;
   const { user, system } = process.cpuUsage(cpuBefore);
-  await until(async () => (await actionStore.listPendingGates()).length === 0);
+  await until(async () => (await actionStore.poll()).gates.length === 0);
   const late = actionsStarted - before;
   console.log(
     `${COUNT} running: the call returns after ${returned.toFixed(

@@ -8,7 +8,7 @@ import { ServiceUnavailableError } from '@backstage/errors';
 import type { Config } from '@backstage/config';
 import { CONFIG_ROOT_KEY } from './core/config/configValues';
 import { getErrorMessage } from './core/domain/text';
-import { addBuiltInEngines, PolicyEngines } from './core/policy';
+import { addBuiltInEngines, PolicyEngines } from './core/policy/PolicyEngines';
 import { RegoPolicyEvaluator } from './core/policy/RegoPolicyEvaluator';
 import { BACKSTAGE_SERVICES } from './core/wiring/backstageServices';
 import { findDatabaseProblem } from './core/storage/findDatabaseProblem';

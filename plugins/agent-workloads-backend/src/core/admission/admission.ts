@@ -1,10 +1,9 @@
 import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError } from '@backstage/errors';
-import type { ClusterStore } from '../kube/ClusterStore';
+import type { ClusterStore, ObjectRef } from '../kube/ClusterStore';
 import type { Dossier } from '../domain/gate/dossier';
 import type { StopTarget } from '../domain/workload/storedStops';
 import type { StopPeriod } from '../domain/workload/stop';
-import type { ObjectRef } from '../kube/storedObjects';
 import type { Lane } from '../runtime/WorkQueue';
 
 /** What begins or continues work. Rejecting, withdrawing and stopping are not among these, so they always work. */

@@ -215,9 +215,7 @@ const BEGINS_WORK: Record<string, EntryPoint> = {
     expect(run.gate('review')?.state).toBe('Waiting');
     return async () => {
       await portal.reconcileAll();
-      return (
-        (await portal.ports.execution.actionStore.listPendingGates()).length > 0
-      );
+      return (await portal.ports.execution.actionStore.poll()).gates.length > 0;
     };
   },
   'resuming an approved run': async portal => {
@@ -237,7 +235,7 @@ const BEGINS_WORK: Record<string, EntryPoint> = {
     const { actionStore } = portal.ports.execution;
     await reconcileUntil(
       portal,
-      async () => (await actionStore.listPendingGates()).length,
+      async () => (await actionStore.poll()).gates.length,
     );
     return async () => {
       await portal.runActions();

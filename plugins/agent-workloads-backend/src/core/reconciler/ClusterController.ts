@@ -132,7 +132,15 @@ export class ClusterController {
   }
 
   health(): ClusterHealth {
-    const caches = this.#listCaches();
+    const { workloads, workflows, templates, environments } = this.#store;
+    const shared = this.#store.clusterTemplates ?? [];
+    const caches = [
+      workloads,
+      workflows,
+      templates,
+      environments,
+      shared,
+    ].flat();
     const problem = caches.map(cache => cache.problem).find(Boolean);
     const synced = caches.every(cache => cache.synced);
     const message = problem ?? (synced ? undefined : 'not yet read');
@@ -284,17 +292,5 @@ export class ClusterController {
   #enqueueNotStarted(namespace: string | undefined): void {
     for (const workload of this.#store.workloads.list(namespace))
       if (!workload.status?.argoWorkflow) this.#queue?.resync(workload);
-  }
-
-  #listCaches() {
-    const { workloads, workflows, templates, clusterTemplates, environments } =
-      this.#store;
-    return [
-      workloads,
-      workflows,
-      templates,
-      environments,
-      ...(clusterTemplates ? [clusterTemplates] : []),
-    ];
   }
 }

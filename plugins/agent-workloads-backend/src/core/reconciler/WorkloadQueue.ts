@@ -55,7 +55,8 @@ export class WorkloadQueue {
     const isRemoved = isDeleted || metadata.deletionTimestamp !== undefined;
     // The cleanup can delete thousands at once.
     if (isRemoved && isFinalPhase(status?.phase)) this.enqueue(metadata, 'low');
-    else if (this.#isSyncing(metadata)) this.resync(workload);
+    else if (this.#controller.isWaitingFor(metadata.namespace))
+      this.resync(workload);
     else this.#enqueueChanged(workload);
   }
 
@@ -69,7 +70,10 @@ export class WorkloadQueue {
   /** Call it when the Workflow of this workload has changed. */
   onRunChange(workload: AgentWorkload): void {
     const { metadata, status } = workload;
-    if (isFinalPhase(status?.phase) || this.#isSyncing(metadata))
+    if (
+      isFinalPhase(status?.phase) ||
+      this.#controller.isWaitingFor(metadata.namespace)
+    )
       this.resync(workload);
     else this.#enqueueChanged(workload);
   }
@@ -95,9 +99,5 @@ export class WorkloadQueue {
       workload !== undefined &&
       isUrgent(workload, getCachedWorkflow(this.#store, workload))
     );
-  }
-
-  #isSyncing({ namespace }: ObjectRef): boolean {
-    return this.#controller.isWaitingFor(namespace);
   }
 }

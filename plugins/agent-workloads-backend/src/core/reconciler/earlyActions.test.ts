@@ -371,7 +371,5 @@ it('tells the next attempt what is done, and runs nothing early after Send back'
   gate.write('waiting', FILES, SECOND);
   await gate.settle();
   expect(gate.gate()).toMatchObject({ attempt: 2, doneBefore: '-1-' });
-  expect(await gate.ports.execution?.actionStore.listPendingGates()).toEqual(
-    [],
-  );
+  expect((await gate.ports.execution?.actionStore.poll())?.gates).toEqual([]);
 });

@@ -266,12 +266,7 @@ export class ActionStore {
     );
   }
 
-  /** Lists the gates with queued or running actions. */
-  async listPendingGates(): Promise<string[]> {
-    return (await this.poll()).gates;
-  }
-
-  /** Also looks for wake-ups. It is one statement, because every replica runs it every second. */
+  /** Lists the gates with queued or running actions, and looks for wake-ups. It is one statement, because every replica runs it every second. */
   async poll(): Promise<{ gates: string[]; hasWakeUps: boolean }> {
     const db = this.#db;
     const pending = this.#actions()

@@ -36,13 +36,12 @@ export function createBudgetController(
     const namespaces = store.environments
       .list()
       .map(({ metadata }) => metadata.namespace);
-    const current = [
-      ...store.templates.list(),
-      ...(store.clusterTemplates?.list() ?? []),
-    ]
-      .filter(hasMonthlyBudget)
+    const current = store.templates
+      .list()
       // A connected namespace has no budgets.
       .filter(({ metadata }) => !getConnection(store, metadata.namespace))
+      .concat(store.clusterTemplates?.list() ?? [])
+      .filter(hasMonthlyBudget)
       .flatMap(({ metadata: { namespace, name } }) =>
         (namespace ? [namespace] : namespaces).map(each =>
           getBudgetKey(services, store, each, name),

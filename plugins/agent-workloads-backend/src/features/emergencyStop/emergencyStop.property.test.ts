@@ -89,9 +89,7 @@ async function play({ policy, steps, moment }: Scenario, seen: Set<string>) {
   expect(
     states.filter(state => state !== 'Stopped' && state !== 'Suspended'),
   ).toEqual([]);
-  expect(await portal.ports.execution.actionStore.listPendingGates()).toEqual(
-    [],
-  );
+  expect((await portal.ports.execution.actionStore.poll()).gates).toEqual([]);
 
   // Only a new verdict or decision may start something after the release.
   portal.policy.verdict = 'review';

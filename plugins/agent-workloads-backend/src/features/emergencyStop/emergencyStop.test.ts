@@ -259,7 +259,7 @@ it('lists a scaffolder task, and pods that it may not list', async () => {
   const { actionStore } = portal.ports.execution;
   await run.decide('review');
   for (let turn = 0; turn < 4; turn += 1) await portal.reconcileAll();
-  const [gate = ''] = await actionStore.listPendingGates();
+  const [gate = ''] = (await actionStore.poll()).gates;
   const [item] = (await actionStore.getByGate(gate))?.items ?? [];
   if (item) await actionStore.claim(gate, item, 'claim');
   await actionStore.recordResult(

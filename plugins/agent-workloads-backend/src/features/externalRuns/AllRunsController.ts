@@ -1,6 +1,5 @@
 import { ForwardedError, stringifyError } from '@backstage/errors';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type { ObjectRef } from '../../core/kube/storedObjects';
+import type { ClusterStore, ObjectRef } from '../../core/kube/ClusterStore';
 import { parseQueueKey, toQueueKey } from '../../core/reconciler/queueKeys';
 import {
   Controller,

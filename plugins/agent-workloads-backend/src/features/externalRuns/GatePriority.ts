@@ -3,8 +3,7 @@ import {
   getExternalWorkloadName,
   needsWorkload,
 } from '../../core/domain/workload/externalRun';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type { ObjectRef } from '../../core/kube/storedObjects';
+import type { ClusterStore, ObjectRef } from '../../core/kube/ClusterStore';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 
 const MAX_PAUSE_MS = 2_000;

@@ -1,10 +1,9 @@
 import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Workflow } from '../../core/domain/argo/types';
 import { MAX_END_DELAY_MS } from '../../core/domain/workload/externalRun';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { ClusterStore, ObjectRef } from '../../core/kube/ClusterStore';
 import { listConnections } from '../../core/kube/namespaces/listNamespaces';
 import { getConnection } from '../../core/kube/namespaces/getConnection';
-import type { ObjectRef } from '../../core/kube/storedObjects';
 import {
   WatermarkStore,
   type Watermark,

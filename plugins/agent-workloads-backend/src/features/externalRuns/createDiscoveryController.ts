@@ -6,9 +6,8 @@ import {
   hasGateFromBeforeRetry,
   wasRetried,
 } from '../../core/domain/workload/externalRun';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { ClusterStore, ObjectRef } from '../../core/kube/ClusterStore';
 import { getConnection } from '../../core/kube/namespaces/getConnection';
-import type { ObjectRef } from '../../core/kube/storedObjects';
 import { createObjectController } from '../../core/reconciler/createObjectController';
 import { parseQueueKey } from '../../core/reconciler/queueKeys';
 import type { Service } from '../../core/runtime/Service';

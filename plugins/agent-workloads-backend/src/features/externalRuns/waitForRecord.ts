@@ -1,6 +1,5 @@
 import { isFinalPhase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type { ObjectRef } from '../../core/kube/storedObjects';
+import type { ClusterStore, ObjectRef } from '../../core/kube/ClusterStore';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 
 /** A record that can't be completed must not hold up the others. */

@@ -6,9 +6,8 @@ import {
 import { ServiceUnavailableError, stringifyError } from '@backstage/errors';
 import { computeDigest } from '../../core/domain/digest';
 import { isOnlyWatched } from '../../core/domain/workload/externalRun';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { ClusterStore, ObjectRef } from '../../core/kube/ClusterStore';
 import { listConnections } from '../../core/kube/namespaces/listNamespaces';
-import type { ObjectRef } from '../../core/kube/storedObjects';
 import { NamespacedController } from '../../core/reconciler/NamespacedController';
 import { parseQueueKey, toQueueKey } from '../../core/reconciler/queueKeys';
 import { raceWithSignal } from '../../core/runtime/raceWithSignal';

@@ -13,7 +13,7 @@ import {
 /** The environments and connections of each cluster. They name the owners of namespaces. */
 export type Environments = ReadonlyMap<
   string,
-  Pick<ClusterStore, 'name' | 'environments' | 'connections' | 'resolve'>
+  Pick<ClusterStore, 'environments' | 'connections' | 'resolve'>
 >;
 
 /** A namespace with the owner of its connection or environment. The namespace need not exist. */

@@ -2,7 +2,12 @@ import type { Connection } from '../../domain/pipeline/connected/Connection';
 import type { ConnectionPattern } from '../../domain/pipeline/connected/patterns';
 import type { AccessProblem } from '../storedObjects';
 
-/** What a namespace is to the backend, and whether the caches have it. */
+/**
+ * What a namespace is to the backend, and whether the caches have it.
+ * - `unknown`: the backend hasn't listed the cluster's namespaces, so it can be any of the others.
+ * - `unmanaged`: the backend doesn't watch it. It may not exist.
+ * - `environment`: it is watched and not connected. `findEnvironment` tells whether it has been set up.
+ */
 export type ResolvedNamespace = {
   /** The pattern that its name matches. It is then no environment, whether or not it is connected. */
   pattern?: ConnectionPattern;
@@ -12,19 +17,8 @@ export type ResolvedNamespace = {
   /** True while Kubernetes deletes it. */
   isTerminating?: boolean;
 } & (
-  | {
-      /** The backend hasn't listed the cluster's namespaces yet, so it can be any of the others. */
-      kind: 'unknown';
-      problem: AccessProblem;
-    }
-  | {
-      /** The backend doesn't watch it. It may not exist. */
-      kind: 'unmanaged';
-    }
-  | {
-      /** It is watched and not connected. `findEnvironment` tells whether it has been set up. */
-      kind: 'environment';
-    }
+  | { kind: 'unknown'; problem: AccessProblem }
+  | { kind: 'unmanaged' | 'environment' }
   | { kind: 'connected'; connection: Connection }
 );
 

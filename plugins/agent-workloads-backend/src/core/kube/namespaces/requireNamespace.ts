@@ -45,14 +45,10 @@ export function requireNamespace(
 ): ResolvedNamespace {
   const { kinds = access === 'write' ? [] : LOOKUP_KINDS } = options;
   const namespace = store.resolve(name, kinds);
+  if (access === 'launch') assertAcceptsRuns(store, name, namespace);
+  assertReadable(store, name, namespace, options);
   const refusal =
-    (access === 'launch'
-      ? findLaunchRefusal(store, name, namespace)
-      : undefined) ??
-    findReadRefusal(store, name, namespace, options) ??
-    (access === 'read'
-      ? undefined
-      : findWriteRefusal(store, name, options.operation));
+    access !== 'read' && findWriteRefusal(store, name, options.operation);
   if (refusal) throw refusal;
   if (namespace.kind === 'unmanaged' && options.notFound)
     throw options.notFound();
@@ -73,14 +69,10 @@ export function findWriteRefusal(
     return new NotFoundError(
       `The namespace ${name} isn't connected, so Backstage can't change its workloads. Give it its pattern's label, or use Argo`,
     );
-  if (problem?.reason === 'Terminating')
-    return createTerminatingError(store, name);
+  if (problem?.reason === 'Terminating') return createTerminatingError(name);
   if (problem?.reason === 'Unbound' || problem?.reason === 'Forbidden')
     return new ServiceUnavailableError(
-      `The backend has no access to ${describe(
-        store,
-        name,
-      )}. Ask an administrator to check the Setup page`,
+      `The backend has no access to the namespace ${name}. Ask an administrator to check the Setup page`,
     );
   const readOnly =
     operation &&
@@ -91,16 +83,13 @@ export function findWriteRefusal(
 
 /** Throws while the first lists are missing. Unlike `requireNamespace`, it tells a caller without permissions no reason. */
 export function assertOwnerKnown(
-  store: Pick<ClusterStore, 'name' | 'resolve'>,
+  store: Pick<ClusterStore, 'resolve'>,
   name: string,
 ): void {
   const { kind, problem } = store.resolve(name, ['environments']);
   if (kind !== 'connected' && problem?.reason === 'NotListed')
     throw new ServiceUnavailableError(
-      `The backend doesn't know yet who owns ${describe(
-        store,
-        name,
-      )}, so it can't check your permissions. Try again in a moment. If this continues, ask an administrator to check the Setup page`,
+      `The backend doesn't know yet who owns the namespace ${name}, so it can't check your permissions. Try again in a moment. If this continues, ask an administrator to check the Setup page`,
     );
 }
 
@@ -121,62 +110,51 @@ export function assertNotConnected(
     );
 }
 
-function findReadRefusal(
+function assertReadable(
   store: ClusterStore,
   name: string,
   { kind, pattern, problem, isListed }: ResolvedNamespace,
   { mustBeCurrent }: Options,
-): Error | undefined {
-  if (!problem || (isListed && !mustBeCurrent)) return undefined;
+): void {
+  if (!problem || (isListed && !mustBeCurrent)) return;
   if (kind === 'unknown' && pattern)
-    return createUnknownNamespaceError(store, name);
+    throw createUnknownNamespaceError(store, name);
+  const place = describe(store, name);
   // The errors of a cluster that is down as a whole can name other namespaces.
-  if (problem.reason === 'NotListed' || !store.workloads.synced)
-    return new ServiceUnavailableError(
-      `The cluster "${store.name}" hasn't responded yet. Try again in a moment. If this continues, ask an administrator to check the backend's log`,
-    );
-  return new ServiceUnavailableError(
-    `Can't read ${describe(store, name)}: ${
-      problem.message
-    }. The backend will retry. If this continues, ask an administrator to check the Setup page`,
+  throw new ServiceUnavailableError(
+    problem.reason === 'NotListed' || !store.workloads.synced
+      ? `The cluster "${store.name}" hasn't responded yet. Try again in a moment. If this continues, ask an administrator to check the backend's log`
+      : `Can't read ${place}: ${problem.message}. The backend will retry. If this continues, ask an administrator to check the Setup page`,
   );
 }
 
-function findLaunchRefusal(
+function assertAcceptsRuns(
   store: ClusterStore,
   name: string,
   { kind, pattern, isTerminating }: ResolvedNamespace,
-): Error | undefined {
+): void {
+  const label = pattern && formatLabel(pattern);
   if (kind === 'unmanaged')
-    return new InputError(
+    throw new InputError(
       pattern
-        ? `The namespace "${name}" of the cluster "${
-            store.name
-          }" isn't connected. It matches the pattern ${
-            pattern.namespace
-          }, so it must have the label ${formatLabel(
-            pattern,
-          )}, and can't be an environment`
+        ? `The namespace "${name}" of the cluster "${store.name}" isn't connected. It matches the pattern ${pattern.namespace}, so it must have the label ${label}, and can't be an environment`
         : `The controller doesn't watch ${describe(store, name)}`,
     );
   const environment = findEnvironment(store, name);
   const since = environment?.metadata.annotations?.[ANNOTATIONS.removing];
   if (since)
-    return new ConflictError(
+    throw new ConflictError(
       `Somebody started to remove the environment ${name} of cluster "${store.name}" at ${since}, so you can't launch workloads there. Choose another environment`,
     );
-  return isTerminating ? createTerminatingError(store, name) : undefined;
+  if (isTerminating) throw createTerminatingError(name);
 }
 
-function createTerminatingError(store: ClusterStore, name: string): Error {
+function createTerminatingError(name: string): Error {
   return new ConflictError(
-    `Kubernetes is deleting ${describe(
-      store,
-      name,
-    )}, with all of its runs. If that doesn't end, ask an administrator to check the Setup page`,
+    `Kubernetes is deleting the namespace ${name} with all of its runs. If that doesn't end, ask an administrator to check the Setup page`,
   );
 }
 
-function describe(store: Pick<ClusterStore, 'name'>, name: string): string {
+function describe(store: ClusterStore, name: string): string {
   return `the namespace "${name}" of the cluster "${store.name}"`;
 }

@@ -48,7 +48,10 @@ export function resolveNamespace(
   const pattern = facts.findPattern(name);
   const connection = facts.connections.get(name);
   if (!connection && !facts.watches(name)) {
-    const isKnown = pattern ? facts.patternsSynced : hasListedAll(facts);
+    // While the watch of Namespaces fails, this one may have got its label.
+    const isKnown = pattern
+      ? facts.patternsSynced && !facts.workloads.getNamespaceProblem(name)
+      : hasListedAll(facts);
     return isKnown
       ? { kind: 'unmanaged', pattern, isListed: false }
       : { kind: 'unknown', pattern, isListed: false, problem: NOT_LISTED };
@@ -71,16 +74,10 @@ export function resolveNamespace(
   }
   const isTerminating = facts.isTerminating(name);
   if (problem && isTerminating) problem = TERMINATING;
+  const state = { isListed, problem, isTerminating };
   return connection
-    ? {
-        kind: 'connected',
-        connection,
-        pattern,
-        isListed,
-        problem,
-        isTerminating,
-      }
-    : { kind: 'environment', isListed, problem, isTerminating };
+    ? { kind: 'connected', connection, pattern, ...state }
+    : { kind: 'environment', ...state };
 }
 
 /** Until then, a selector may still add a namespace, or the cluster hasn't answered at all. */

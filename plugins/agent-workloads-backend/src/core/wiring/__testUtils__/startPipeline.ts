@@ -83,7 +83,7 @@ export async function startPipeline(
   }
 
   async function runActions(): Promise<void> {
-    for (const gate of await actionStore.listPendingGates())
+    for (const gate of (await actionStore.poll()).gates)
       while (await api.actionRunner.reconcileGate(gate));
   }
 

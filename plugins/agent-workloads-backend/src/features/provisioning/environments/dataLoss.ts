@@ -5,9 +5,8 @@ import type {
   ClusterObjects,
   KubeObject,
 } from '../../../core/kube/ClusterObjects';
-import type { ClusterStore } from '../../../core/kube/ClusterStore';
+import type { ClusterStore, ConfigMap } from '../../../core/kube/ClusterStore';
 import { KINDS, namespacedKind } from '../../../core/kube/kinds';
-import type { ConfigMap } from '../../../core/kube/storedObjects';
 
 export const UNKNOWN_DATA_LOSS =
   "Couldn't check where its data is stored. Files and databases in its namespace are deleted with it.";

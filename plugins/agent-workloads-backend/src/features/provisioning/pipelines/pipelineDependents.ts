@@ -9,8 +9,7 @@ import {
   combineBudgets,
 } from '../../../core/domain/pipeline/budget';
 import { computeStanding } from '../../../core/domain/workload/standing';
-import type { ClusterStore } from '../../../core/kube/ClusterStore';
-import type { ObjectRef } from '../../../core/kube/storedObjects';
+import type { ClusterStore, ObjectRef } from '../../../core/kube/ClusterStore';
 import type { CoreServices } from '../../../core/wiring/createCoreServices';
 import { summarizeWorkloadTemplate } from '../../schedules';
 

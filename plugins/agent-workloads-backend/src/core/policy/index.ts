@@ -1,2 +1,0 @@
-export { PolicyHealth } from './PolicyHealth';
-export { addBuiltInEngines, PolicyEngines } from './PolicyEngines';

@@ -1,3 +1,0 @@
-export * from './ClusterController';
-export * from './createControllerManager';
-export * from './reconcile';
