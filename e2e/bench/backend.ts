@@ -11,7 +11,7 @@ export {
 export {
   agentWorkloadConditions,
   createAgentWorkloadConditionalDecision,
-} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/api/permissions';
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/api/permissions/policyConditions';
 export type { GateEvaluation } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/policy/GateEvaluationStore';
 export { RegoEngine } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/policy/RegoEngine';
 export { replayPolicy } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/policies/replayPolicy';

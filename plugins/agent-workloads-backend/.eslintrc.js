@@ -24,16 +24,10 @@ const WRITERS = [
   'features/retry/{retryRun,findClusterRefusal}.ts',
 ];
 /** Each tells only a part of what a namespace is. */
-const NAMESPACE_PRIMITIVES = [
-  'connections',
-  'watches',
-  'watchesAll',
-  'findPattern',
-  'patternsSynced',
-  'getPatternStatus',
-  'hasSynced',
-  'getNamespaceProblem',
-];
+const NAMESPACE_PRIMITIVES =
+  'connections watches watchesAll findPattern patternsSynced getPatternStatus hasSynced getNamespaceProblem'.split(
+    ' ',
+  );
 const TESTS = ['*.test.ts', '**/testUtils/**', '**/__testUtils__/**'];
 
 module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {

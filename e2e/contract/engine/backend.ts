@@ -2,7 +2,7 @@
 export {
   connectCluster,
   type ClusterConnection,
-} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube';
+} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/connectCluster';
 export { KubeHttp } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/KubeHttp';
 export {
   systemClock,
@@ -19,10 +19,8 @@ export type {
   Workflow,
 } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/argo/types';
 export type { ClusterConfig } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/config/readConfig';
-export {
-  connectProvisioner,
-  type ClusterObjects,
-} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube';
+export { connectProvisioner } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/connectProvisioner';
+export type { ClusterObjects } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/ClusterObjects';
 export { createProvisioning } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/createProvisioning';
 export { createRecords } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/__testUtils__/createRecords';
 export { runPrepareJob } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/provisioning/environments/prepareJob';

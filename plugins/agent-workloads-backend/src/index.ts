@@ -9,10 +9,14 @@ export {
   agentWorkloadNamespaceConditions,
   createAgentWorkloadConditionalDecision,
   createAgentWorkloadNamespaceConditionalDecision,
-  type NamespaceFilter,
-  type NamespaceRef,
-  type NamespaceResource,
-  type WorkloadRef,
-  type WorkloadResource,
-} from './core/api/permissions';
+} from './core/api/permissions/policyConditions';
+export type {
+  NamespaceFilter,
+  NamespaceRef,
+  NamespaceResource,
+} from './core/api/permissions/namespaceResource';
+export type {
+  WorkloadRef,
+  WorkloadResource,
+} from './core/api/permissions/resource';
 export type { HistoryColumn, HistoryFilter } from './core/storage/history';

@@ -3,7 +3,7 @@ import {
   type SetupReport,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { PolicyVerdict } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { HmacSealer } from './core/config/integrity';
+import { HmacSealer } from './core/config/integrity/HmacSealer';
 import { getShownDigest } from './core/domain/gate/seenVerdicts';
 import { isDrawnForSpotCheck } from './core/domain/rules/spotChecks';
 import { createWorkloadSeals } from './core/domain/workload/seals/WorkloadSeals';

@@ -16,6 +16,7 @@ import {
 } from './__testUtils__/namespaceStates';
 import {
   ADA,
+  GRACE,
   startBusyPortal,
   type BusyPortal,
 } from './__testUtils__/startBusyPortal';
@@ -141,6 +142,56 @@ describe.each(Object.keys(NAMESPACE_STATES) as StateName[])('%s', name => {
     });
   }
 });
+
+it.each<StateName>([
+  'environment, forbidden',
+  'without its label',
+  'without its RoleBinding',
+  'being deleted',
+])('tells a caller without permissions nothing about it: %s', async name => {
+  const state: NamespaceState = NAMESPACE_STATES[name];
+  const operations = NAMESPACED.filter(({ id }) => !CHANGING.includes(id));
+  const listAnswers = async (which: NamespaceState) => {
+    const portal = await start(which, operations);
+    const answers = [];
+    for (const operation of operations)
+      answers.push(
+        await portal.send(
+          operation,
+          allowIf(() => false),
+        ),
+      );
+    await portal.stop();
+    return answers;
+  };
+  expect(await listAnswers(state)).toEqual(
+    await listAnswers({ connection: state.connection }),
+  );
+});
+
+it.each<[StateName, RegExp]>([
+  ['environment, not listed yet', /hasn't read this namespace yet/],
+  ['pattern, not listed yet', /hasn't read this namespace yet/],
+  ['without its label', /no longer connected/],
+  ['without its RoleBinding', /no access/],
+  ['being deleted', /deleting the namespace/],
+])(
+  'offers no decision at a waiting gate, and says why: %s',
+  async (name, why) => {
+    const portal = await start(NAMESPACE_STATES[name], []);
+    const run = await portal.call(
+      'getWorkload',
+      { path: { name: 'waiting' } },
+      GRACE,
+    );
+    await portal.stop();
+    const reason = expect.stringMatching(why);
+    expect(run).toMatchObject({
+      writeProblem: reason,
+      gateHistory: [{ viewer: { mayDecide: false, reason } }],
+    });
+  },
+);
 
 it.each<StateName>(['pattern, not listed yet', 'environment, not listed yet'])(
   "doesn't tell an owner that a permission is missing while the owner is unknown: %s",

@@ -8714,6 +8714,10 @@ export const spec = {
                 "type": "string",
                 "description": "The comment with which an approver sent the previous attempt back to the agent."
               },
+              "writeProblem": {
+                "type": "string",
+                "description": "Why the backend can't follow or change this unfinished run now, such as a namespace that it hasn't read yet. Its state may be out of date."
+              },
               "usualDurationSeconds": {
                 "type": "integer",
                 "description": "The median time from `startedAt` to `finishedAt`, which excludes the wait at a start gate, among the pipeline's last 30 other runs. It counts those that completed in their first attempt and that the caller may read. Absent with fewer than three."

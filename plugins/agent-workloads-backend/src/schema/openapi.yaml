@@ -2374,6 +2374,7 @@ components:
             attempts: { type: array, description: "The workload's attempts, newest first. Empty if you requested an earlier attempt.", items: { $ref: '#/components/schemas/AttemptSummary' } }
             gateHistory: { type: array, description: 'All gates that have opened in this attempt, including waiting ones, newest first.', items: { $ref: '#/components/schemas/Gate' } }
             feedback: { type: string, description: The comment with which an approver sent the previous attempt back to the agent. }
+            writeProblem: { type: string, description: "Why the backend can't follow or change this unfinished run now, such as a namespace that it hasn't read yet. Its state may be out of date." }
             usualDurationSeconds: { type: integer, description: "The median time from `startedAt` to `finishedAt`, which excludes the wait at a start gate, among the pipeline's last 30 other runs. It counts those that completed in their first attempt and that the caller may read. Absent with fewer than three." }
             nextAttempt: { type: integer, description: 'The number of the attempt that is about to start, because the run was sent back or somebody chose to run it again.' }
             usage: { $ref: '#/components/schemas/ModelUsage' }

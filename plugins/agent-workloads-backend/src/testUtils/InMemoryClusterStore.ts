@@ -69,7 +69,6 @@ export class InMemoryClusterStore implements ClusterStore {
   patternsSynced = true;
   patternStatus: PatternStatus = {
     namespaces: [],
-    unbound: [],
     environments: [],
   };
   readonly templates = new InMemoryCache<WorkflowTemplate>();

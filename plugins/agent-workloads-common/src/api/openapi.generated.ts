@@ -2915,6 +2915,8 @@ export interface components {
             gateHistory: components["schemas"]["Gate"][];
             /** @description The comment with which an approver sent the previous attempt back to the agent. */
             feedback?: string;
+            /** @description Why the backend can't follow or change this unfinished run now, such as a namespace that it hasn't read yet. Its state may be out of date. */
+            writeProblem?: string;
             /** @description The median time from `startedAt` to `finishedAt`, which excludes the wait at a start gate, among the pipeline's last 30 other runs. It counts those that completed in their first attempt and that the caller may read. Absent with fewer than three. */
             usualDurationSeconds?: number;
             /** @description The number of the attempt that is about to start, because the run was sent back or somebody chose to run it again. */

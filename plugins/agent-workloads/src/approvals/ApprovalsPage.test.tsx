@@ -15,6 +15,15 @@ const TWO = ['first', 'second'].map(name =>
 );
 
 describe('ApprovalsPage', () => {
+  it('says that gates may be missing while a cluster is unread', async () => {
+    const message = 'workloads: not listed yet';
+    await renderPages(PATH, {
+      workloads: [],
+      clusters: [{ name: 'shared', namespaces: [], healthy: false, message }],
+    });
+    expect(await screen.findByText(message)).toBeVisible();
+  });
+
   it('approves the chosen gates, and says what was saved', async () => {
     const { api } = await renderPages(PATH, SIMPLE);
     const gates = await screen.findByRole('list', { name: 'Approvals' });

@@ -4,6 +4,7 @@ import Tabs from '@material-ui/core/Tabs';
 import { DecidedGates } from './DecidedGates';
 import { useIsNarrow } from '../shared/hooks/useIsNarrow';
 import { useText } from '../shared/hooks/useText';
+import { ClusterNotice } from '../list/ClusterNotice';
 import { useListFilters } from '../list/useListFilters';
 import { updateFilters, type View, VIEWS } from '../list/listFilters';
 import { WaitingGates } from './WaitingGates';
@@ -16,30 +17,33 @@ export const ApprovalsPage = () => {
   const { view = 'mine' } = filters;
 
   return (
-    <Paper variant="outlined">
-      <Tabs
-        value={view}
-        onChange={(_, chosen: View) =>
-          setFilters(updateFilters(filters, { view: chosen }))
-        }
-        indicatorColor="primary"
-        variant={isNarrow ? 'fullWidth' : 'standard'}
-        aria-label={t('approvals.title')}
-      >
-        {VIEWS.map(each => (
-          <Tab key={each} value={each} label={t(`approvals.view.${each}`)} />
-        ))}
-      </Tabs>
-      {view === 'decided' ? (
-        <DecidedGates filters={filters} onChange={setFilters} />
-      ) : (
-        <WaitingGates
-          key={view}
-          forMe={view === 'mine'}
-          filters={filters}
-          onChange={setFilters}
-        />
-      )}
-    </Paper>
+    <>
+      <ClusterNotice />
+      <Paper variant="outlined">
+        <Tabs
+          value={view}
+          onChange={(_, chosen: View) =>
+            setFilters(updateFilters(filters, { view: chosen }))
+          }
+          indicatorColor="primary"
+          variant={isNarrow ? 'fullWidth' : 'standard'}
+          aria-label={t('approvals.title')}
+        >
+          {VIEWS.map(each => (
+            <Tab key={each} value={each} label={t(`approvals.view.${each}`)} />
+          ))}
+        </Tabs>
+        {view === 'decided' ? (
+          <DecidedGates filters={filters} onChange={setFilters} />
+        ) : (
+          <WaitingGates
+            key={view}
+            forMe={view === 'mine'}
+            filters={filters}
+            onChange={setFilters}
+          />
+        )}
+      </Paper>
+    </>
   );
 };

@@ -33,9 +33,9 @@ export const RunNotices = (props: {
     workload.gates.length > 0 ||
     ['Rejected', 'Expired'].includes(getShownState(workload));
   const onlyGate = workload.gateHistory.length === 1 && workload.gateHistory[0];
-  const stopping = workload.conditions.find(
-    ({ reason }) => reason === 'Stopping',
-  )?.message;
+  const warning =
+    workload.writeProblem ??
+    workload.conditions.find(({ reason }) => reason === 'Stopping')?.message;
   // A step that only waits for a lock needs no warning.
   const blocked = workload.blocked && workload.wait?.reason !== 'Lock' && (
     <BlockedNotice workload={workload} reason={workload.blocked} />
@@ -43,8 +43,8 @@ export const RunNotices = (props: {
   return (
     <>
       <RevocationNotice workload={workload} />
-      {stopping ? (
-        <Message severity="warning" text={stopping} />
+      {warning ? (
+        <Message severity="warning" text={warning} />
       ) : (
         !(showsGate && isAboutGate) &&
         !showsFailure && <StateNotice workload={workload} />

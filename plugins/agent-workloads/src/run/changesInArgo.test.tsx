@@ -41,6 +41,14 @@ it('says once that a retry undid a decision', async () => {
   );
 });
 
+it('says that the backend can’t follow a waiting run', async () => {
+  const outsideRun = anOutsideRun();
+  const writeProblem = 'The backend has no access to the namespace';
+  Object.assign(outsideRun.workload, { writeProblem });
+  await renderPages(OUTSIDE_RUN, { outsideRun });
+  expect(await screen.findByText(writeProblem)).toBeVisible();
+});
+
 it('says that Argo hasn’t carried out a stop', async () => {
   const outsideRun = anOutsideRun();
   const message = "Adam asked to stop the run, and Argo hasn't ended it yet";

@@ -5,7 +5,7 @@ import type { WorkloadPage } from '@agent-workloads/backstage-plugin-agent-workl
 import { Await } from '../shared/components/Await';
 import { ButtonRow } from '../shared/components/ButtonRow';
 import { BulkControls } from './BulkControls';
-import { ClusterNotice } from './ClusterNotice';
+import { ClusterNotice } from '../list/ClusterNotice';
 import { LaunchLink } from '../shared/components/LaunchLink';
 import { isFolded } from '../list/CronRuns';
 import { ListFilterBar } from '../list/ListFilterBar';
@@ -16,7 +16,6 @@ import { Pager } from '../shared/components/Pager';
 import { SummaryStrip } from './SummaryStrip';
 import { useText } from '../shared/hooks/useText';
 import { WorkloadTable } from '../list/WorkloadTable';
-import { useClusters } from '../shared/hooks/useClusters';
 import {
   type CursorPagination,
   useCursorPagination,
@@ -50,13 +49,12 @@ export const WorkloadsPage = () => {
       !filters.cronWorkflow && { groupCronWorkflows: true }),
     ...(filters.archived && { maxTotal: MAX_HISTORY_TOTAL }),
   });
-  const clusters = useClusters().data ?? [];
 
   const counts = useLastValue(query.data?.counts);
   const pagination = useCursorPagination(filters, setFilters);
   return (
     <>
-      <ClusterNotice clusters={clusters} />
+      <ClusterNotice />
       <SummaryStrip
         counts={counts}
         chosen={findActiveTile(filters)}

@@ -12,6 +12,7 @@ import {
 import {
   getInitiatorOptions,
   clusterInput,
+  namespaceInput,
   resolveClusterName,
   withReadableErrors,
   type BackendOptions,
@@ -40,14 +41,9 @@ export const createApplyTemplateAction = (
     schema: {
       input: {
         ...clusterInput,
-        namespace: z =>
-          z
-            .string()
-            .min(1)
-            .max(63)
-            .describe(
-              'The namespace of the environment to which the pipeline is applied.',
-            ),
+        namespace: namespaceInput(
+          'The namespace of the environment to which the pipeline is applied.',
+        ),
         path: z =>
           z
             .string()

@@ -4,6 +4,7 @@ import type { EnvironmentRemoval } from '@agent-workloads/backstage-plugin-agent
 import {
   getInitiatorOptions,
   clusterInput,
+  namespaceInput,
   resolveClusterName,
   withReadableErrors,
   poll,
@@ -30,12 +31,9 @@ export const createDeleteEnvironmentAction = (
     schema: {
       input: {
         ...clusterInput,
-        namespace: z =>
-          z
-            .string()
-            .min(1)
-            .max(63)
-            .describe('The namespace of the environment to delete.'),
+        namespace: namespaceInput(
+          'The namespace of the environment to delete.',
+        ),
         confirmation: z =>
           z
             .string()

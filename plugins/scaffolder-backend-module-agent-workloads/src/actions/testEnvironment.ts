@@ -12,6 +12,7 @@ import { escapeMarkdown } from '../approval/escapeMarkdown';
 import {
   getInitiatorOptions,
   clusterInput,
+  namespaceInput,
   resolveClusterName,
   withReadableErrors,
   poll,
@@ -41,6 +42,7 @@ async function runTrial(
       .startEnvironmentTrial(ref, await getInitiatorOptions(backend, ctx))
       .catch(error => {
         if (hasErrorName(error, 'NotFoundError')) return undefined;
+        if (hasErrorName(error, 'ServiceUnavailableError')) return undefined;
         throw error;
       });
   if (
@@ -102,12 +104,7 @@ export const createTestEnvironmentAction = (
     schema: {
       input: {
         ...clusterInput,
-        namespace: z =>
-          z
-            .string()
-            .min(1)
-            .max(63)
-            .describe('The namespace of the environment to test.'),
+        namespace: namespaceInput('The namespace of the environment to test.'),
         mustPass: z =>
           z
             .boolean()

@@ -75,3 +75,6 @@ function assertNotUrl(name: string): string {
     );
   return name;
 }
+
+export const namespaceInput = (description: string) => (z: typeof zod) =>
+  z.string().min(1).max(63).describe(description);

@@ -4,7 +4,7 @@ import {
   TestDatabases,
 } from '@backstage/backend-test-utils';
 import type { ApprovedAction } from '../domain/actions/actionRecords';
-import { DatabaseHistory } from '../storage/history';
+import { DatabaseHistory } from '../storage/history/DatabaseHistory';
 import { aGate, aWorkload, FakeClock } from '../../testUtils';
 import { aBackstage } from './__testUtils__/aBackstage';
 import { ActionRunner } from './ActionRunner';

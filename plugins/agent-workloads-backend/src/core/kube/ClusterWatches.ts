@@ -126,7 +126,7 @@ export class ClusterWatches {
   }
 
   getPatternStatus(): PatternStatus {
-    const { namespaces = [], unbound = [] } = this.#patternWatches ?? {};
+    const namespaces = this.#patternWatches?.namespaces ?? [];
     const environments = [
       ...namespaces
         .filter(
@@ -141,7 +141,6 @@ export class ClusterWatches {
     return {
       problem: this.#patternWatches?.findWatchProblem(),
       namespaces,
-      unbound,
       environments: [...new Set(environments)],
     };
   }

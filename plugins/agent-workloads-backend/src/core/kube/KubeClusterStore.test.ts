@@ -589,7 +589,6 @@ it("checks a pattern's namespace again after a 403, and holds up no other", asyn
       store.readWorkload({ namespace: 'jobs-a', name: 'run' }),
     ).rejects.toThrow();
     await until(() => !store.workloads.hasSynced('jobs-a'));
-    expect(store.getPatternStatus().unbound).toEqual(['jobs-a']);
     expect(store.workloads.getNamespaceProblem('jobs-a')?.message).toContain(
       'RoleBinding',
     );

@@ -1,6 +1,7 @@
 import type { GateResolver } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { ClusterConfig } from '../config/readConfig';
-import { ArgoServerGateResolver, connectArgoServer } from './argoServer';
+import { ArgoServerGateResolver } from './argoServer/ArgoServerGateResolver';
+import { connectArgoServer } from './argoServer/connectArgoServer';
 import type { ClusterWatchesOptions } from './ClusterWatches';
 import { createApiServerFetch } from './createApiServerFetch';
 import { KubeClusterStore } from './KubeClusterStore';

@@ -71,13 +71,12 @@ export async function readPauses(
   ports: ReconcilerPorts,
   archive: ArchiveReader,
   { status }: Workflow,
-  {
-    workload,
-    seals,
-    attempt,
-    connection,
-  }: Pick<ObservedWorkload, 'workload' | 'seals' | 'attempt' | 'connection'>,
+  observed: Pick<
+    ObservedWorkload,
+    'workload' | 'seals' | 'attempt' | 'connection'
+  >,
 ): Promise<{ pauses?: Pauses; hasChanged: boolean }> {
+  const { workload, seals, attempt, connection } = observed;
   const reading = readNodes(status);
   const ended =
     'nodes' in reading

@@ -1,6 +1,6 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { ALL_RULES, findDailyLimitBlocker } from '../domain/rules/dailyLimits';
-import { DatabaseHistory } from './history';
+import { DatabaseHistory } from './history/DatabaseHistory';
 import { toGateKey } from './ActionStore';
 import { FRAME } from '../../features/policies/__testUtils__/pastGates';
 import { createTestBackend } from '../../testUtils/createTestBackend';

@@ -1,6 +1,6 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
 import { computeObjectionKey } from '../domain/gate/objections';
-import { DatabaseHistory } from './history';
+import { DatabaseHistory } from './history/DatabaseHistory';
 import { ObjectionStore } from './ObjectionStore';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });

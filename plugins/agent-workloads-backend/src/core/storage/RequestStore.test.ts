@@ -1,5 +1,5 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
-import { DatabaseHistory } from './history';
+import { DatabaseHistory } from './history/DatabaseHistory';
 import { RequestStore } from './RequestStore';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });

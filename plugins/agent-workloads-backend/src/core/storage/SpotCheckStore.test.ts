@@ -1,5 +1,5 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
-import { DatabaseHistory } from './history';
+import { DatabaseHistory } from './history/DatabaseHistory';
 import { restorableGate } from './restore/__testUtils__/restorableGate';
 import { SpotCheckStore } from './SpotCheckStore';
 

@@ -3,7 +3,8 @@ import type {
   PolicyEngine,
   GateResolver,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { connectCluster, connectProvisioner } from '../kube';
+import { connectCluster } from '../kube/connectCluster';
+import { connectProvisioner } from '../kube/connectProvisioner';
 import type { ClusterStore } from '../kube/ClusterStore';
 import type { LeaseLock } from '../runtime/LeaderElector';
 import type { RestoreMarkerStore } from '../kube/KubeRestoreMarker';
@@ -13,7 +14,7 @@ import type { ClusterObjects } from '../kube/ClusterObjects';
 import { ArtifactStores } from '../storage/artifacts/ArtifactStores';
 import { RegoEngine } from '../policy/RegoEngine';
 import { type Clock, systemClock } from '../runtime/Clock';
-import { HmacSealer } from '../config/integrity';
+import { HmacSealer } from '../config/integrity/HmacSealer';
 import type { LoadedConfig } from '../config/loadConfig';
 import type { Service } from '../runtime/Service';
 

@@ -6,10 +6,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { computeDigest } from '../../core/domain/digest';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
-import {
-  requireNamespace,
-  assertNotConnected,
-} from '../../core/kube/namespaces/requireNamespace';
+import { requireEnvironment } from '../../core/kube/namespaces/requireNamespace';
 import { createTemplateLookup } from '../../core/kube/templates';
 import { hasEnded } from '../pullRequests';
 import { readVisibleBatch } from './access';
@@ -33,8 +30,7 @@ export async function createBatch(
     agentWorkloadCreatePermission,
     [request.launch],
   );
-  assertNotConnected(store, namespace, 'launch batches');
-  requireNamespace(store, namespace, 'read');
+  requireEnvironment(store, namespace, 'launch batches');
   const createdBy = context.credentials.principal.userEntityRef;
   const id = computeDigest({ createdBy, key }).slice(-20);
   const requestDigest = computeDigest(request);

@@ -13,7 +13,7 @@ import { RUN_RETRIED } from '../../core/domain/workload/observed';
 import {
   agentWorkloadConditions,
   createAgentWorkloadConditionalDecision,
-} from '../../core/api/permissions';
+} from '../../core/api/permissions/policyConditions';
 import { aTemplate } from '../../testUtils';
 import { advanceWorkflow } from '../../testUtils/advanceWorkflow';
 import { openTestDatabase } from '../../testUtils/openTestDatabase';

@@ -36,11 +36,10 @@ export function findCronGaps(
 function findPatternGap(store: ClusterStore, namespace?: string): Gap[] {
   const only = namespace && store.resolve(namespace, []).pattern;
   const message = `The backend hasn't listed the namespaces that its patterns connect. ${GENERAL_MESSAGE}`;
-  return listUnknownPatterns(store).some(
+  const isMissing = listUnknownPatterns(store).some(
     pattern => pattern.showAllRuns && (!namespace || pattern === only),
-  )
-    ? [{ cluster: store.name, message }]
-    : [];
+  );
+  return isMissing ? [{ cluster: store.name, message }] : [];
 }
 
 function findNamespaceGaps(

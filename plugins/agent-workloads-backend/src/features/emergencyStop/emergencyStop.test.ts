@@ -6,7 +6,7 @@ import request from 'supertest';
 import {
   agentWorkloadNamespaceConditions,
   createAgentWorkloadNamespaceConditionalDecision,
-} from '../../core/api/permissions';
+} from '../../core/api/permissions/policyConditions';
 import { aTemplate, aWorkload } from '../../testUtils';
 import {
   PROPOSE,

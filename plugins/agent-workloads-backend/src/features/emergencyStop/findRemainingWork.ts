@@ -16,6 +16,7 @@ import {
 } from '../../core/domain/workload/storedStops';
 import { isReachable } from '../../core/kube/Clusters';
 import { getConnection } from '../../core/kube/namespaces/getConnection';
+import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
 import type { StopRegistry } from '../../core/kube/StopRegistry';
 import { mapLimited } from '../../core/storage/runFiles/mapLimited';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
@@ -219,6 +220,7 @@ async function listPodWorkloads(
   { liveWorkloads }: RemainingWorkOptions,
   { store, resource: { cluster, namespace } }: LiveWorkload,
 ): Promise<LiveWorkload[]> {
+  requireNamespace(store, namespace, 'read', { kinds: [] });
   const owners = await store.listPodOwners(namespace).catch(error => {
     throw error instanceof ForwardedError
       ? new Error(

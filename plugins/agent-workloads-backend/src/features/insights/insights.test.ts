@@ -10,8 +10,8 @@ import request from 'supertest';
 import {
   agentWorkloadConditions,
   createAgentWorkloadConditionalDecision,
-} from '../../core/api/permissions';
-import { DatabaseHistory } from '../../core/storage/history';
+} from '../../core/api/permissions/policyConditions';
+import { DatabaseHistory } from '../../core/storage/history/DatabaseHistory';
 import type {
   AttemptRecord,
   HistoryFilter,

@@ -12,7 +12,9 @@ import { loadAttempt } from '../../core/api/workloads/readWorkloads';
 import { getLastEventTime } from '../../core/domain/argo/pods/KubeEvent';
 import { buildRunEvents } from '../../core/domain/run/buildRunEvents';
 import { listRunPods } from '../../core/domain/run/stepLog';
+import { getClusterOrThrow } from '../../core/kube/Clusters';
 import { getConnection } from '../../core/kube/namespaces/getConnection';
+import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
 import type { EventTarget } from '../../core/kube/storedObjects';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 
@@ -24,9 +26,8 @@ export async function listRunEvents(
 ): Promise<RunEvent[]> {
   const { clusters } = services;
   const attempt = await loadAttempt({ ...services, credentials }, ref);
-  const store = clusters.get(ref.cluster);
-  // The archive also has runs of clusters that are no longer in the config.
-  if (!store) return [];
+  const store = getClusterOrThrow(clusters, ref.cluster);
+  requireNamespace(store, ref.namespace, 'read', { kinds: [] });
   const targets = listEventTargets(ref, attempt);
   const events = await store.listEvents(ref.namespace, targets, signal);
   const { view, podNameFormat, replacedSteps } = attempt;

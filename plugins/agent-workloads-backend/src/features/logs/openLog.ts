@@ -22,6 +22,7 @@ import { readNodes } from '../../core/domain/argo/nodes/nodes';
 import { isInFolder } from '../../core/domain/run/RunArtifact';
 import { findTry, type StepTry } from '../../core/domain/run/stepLog';
 import { getConnection } from '../../core/kube/namespaces/getConnection';
+import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
 import { takeLastLines } from '../../core/kube/TailStream';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
 import { ignoreNotFound } from '../../core/runtime/ignoreNotFound';
@@ -235,6 +236,7 @@ async function openPod(
   const follow = options.follow && !ended;
   const cluster = services.clusters.get(ref.cluster);
   if (!cluster) throw new NotFoundError(`No cluster ${ref.cluster}`);
+  requireNamespace(cluster, ref.namespace, 'read', { kinds: [] });
   const podRef = { namespace: ref.namespace, name: podName };
   const readOptions = { ...options, follow, container: ref.container };
   const log = cluster.openPodLog(podRef, readOptions);

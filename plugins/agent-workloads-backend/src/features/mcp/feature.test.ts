@@ -106,6 +106,10 @@ it('lists the environments that the caller may see', async () => {
       environments: [{ cluster, namespace, pipelines: [pipeline] }],
     },
   });
+  api.store.templates.unlisted.set(namespace, 'timed out');
+  await expect(invoke('list-environments', {})).resolves.toMatchObject({
+    output: { incomplete: [`${namespace}: templates: timed out`] },
+  });
   api.decisions['agentworkload.environment.read'] = {
     result: AuthorizeResult.DENY,
   };

@@ -1,4 +1,6 @@
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { findInventoryGaps } from '../../core/api/inventory/cacheGaps';
+import { summarizeGaps } from '../../core/api/inventory/patternGaps';
 import { listEnvironments } from '../../core/api/inventory/Environments';
 import { launchWorkload } from '../../core/api/workloads/launchWorkload';
 import { getWorkload } from '../../core/api/workloads/readWorkloads';
@@ -89,6 +91,10 @@ function registerListEnvironments({
             .describe(
               "Namespaces that are not environments, but in which a team's existing Argo WorkflowTemplates can be launched as pipelines with launch-workload",
             ),
+          incomplete: z
+            .array(z.string())
+            .optional()
+            .describe('What the backend could not read, and so left out'),
           omittedNamespaces: z
             .number()
             .optional()
@@ -115,9 +121,14 @@ function registerListEnvironments({
         ...view,
         launcher,
       });
+      const incomplete = summarizeGaps(
+        clusters,
+        findInventoryGaps(clusters, input, view.visible),
+      ).map(gap => `${gap.namespace ?? gap.cluster}: ${gap.message}`);
       return {
         output: {
           environments,
+          ...(incomplete.length > 0 && { incomplete }),
           ...(items.length > 0 && { connectedNamespaces: items }),
           ...(omitted > 0 && { omittedNamespaces: omitted }),
         },

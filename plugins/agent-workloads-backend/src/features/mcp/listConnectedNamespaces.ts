@@ -52,7 +52,7 @@ export function listConnectedNamespaces(
     cluster: connection.cluster,
     namespace: connection.namespace,
     pipelines,
-    mayLaunch: launchable.includes(connection),
+    mayLaunch: launchable.includes(connection) && !connection.readOnly,
   }));
   return { items, omitted: found.length - items.length };
 }

@@ -11,10 +11,7 @@ import {
 import type { NamespaceRef } from '../../core/api/permissions/namespaceResource';
 import { getSharedValues } from '../../core/config/provisioningConfig';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
-import {
-  requireNamespace,
-  assertNotConnected,
-} from '../../core/kube/namespaces/requireNamespace';
+import { requireEnvironment } from '../../core/kube/namespaces/requireNamespace';
 import { findEnvironment } from '../../core/kube/templates';
 import { findStoreWarning } from '../../core/storage/artifacts/selectStore';
 import type { TrialRecord } from '../../core/storage/TrialStore';
@@ -43,10 +40,7 @@ async function openEnvironment(context: CallContext, ref: NamespaceRef) {
     },
   );
   const isVisible = isAllowedIn(visible, ref);
-  if (isVisible) {
-    assertNotConnected(store, namespace);
-    requireNamespace(store, namespace, 'read');
-  }
+  if (isVisible) requireEnvironment(store, namespace);
   if (!isVisible || !findEnvironment(store, namespace))
     throw new NotFoundError(
       `There is no environment ${cluster}/${namespace}, or you don't have permission to view it`,

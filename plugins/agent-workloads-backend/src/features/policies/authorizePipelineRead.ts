@@ -11,10 +11,7 @@ import {
 import type { CallOptions } from '../../core/api/workloads/CallerResolver';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import {
-  requireNamespace,
-  assertNotConnected,
-} from '../../core/kube/namespaces/requireNamespace';
+import { requireEnvironment } from '../../core/kube/namespaces/requireNamespace';
 import {
   getPolicyFileNames,
   type PipelineKey,
@@ -56,10 +53,8 @@ export async function authorizePipelineRead(
     },
   );
   const isVisible = isAllowedIn(visible, { cluster, namespace });
-  if (isVisible) {
-    assertNotConnected(store, namespace, 'keep policies for pipelines');
-    requireNamespace(store, namespace, 'read');
-  }
+  if (isVisible)
+    requireEnvironment(store, namespace, 'keep policies for pipelines');
   const exists =
     store.templates.get({ namespace, name }) ??
     store.clusterTemplates?.get({ namespace: '', name });

@@ -32,10 +32,7 @@ import { listRepeatedSpecs } from '../../core/domain/workload/launch/listRepeate
 import { areSpecsEquivalent } from '../../core/domain/workload/spec';
 import { resolveActionDescriptors } from '../../core/execution/resolveActionDescriptors';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
-import {
-  requireNamespace,
-  assertNotConnected,
-} from '../../core/kube/namespaces/requireNamespace';
+import { requireEnvironment } from '../../core/kube/namespaces/requireNamespace';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
 import type { StoredRequest } from '../../core/storage/RequestStore';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
@@ -368,8 +365,7 @@ async function getPipeline(
     agentWorkloadCreatePermission,
     [{ cluster, namespace }],
   );
-  assertNotConnected(store, namespace, 'create approval requests');
-  requireNamespace(store, namespace, 'read');
+  requireEnvironment(store, namespace, 'create approval requests');
   const pipeline = store.templates.get({ namespace, name });
   if (!pipeline)
     throw new InputError(

@@ -6,7 +6,7 @@ import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import {
   agentWorkloadConditions,
   createAgentWorkloadConditionalDecision,
-} from '../../core/api/permissions';
+} from '../../core/api/permissions/policyConditions';
 import { START_RULE, startJob, stopBackends } from './__testUtils__/startJob';
 
 jest.setTimeout(60_000);

@@ -48,15 +48,18 @@ export async function readSchedule(
   ref: WorkloadRef,
 ): Promise<StoredSchedule> {
   const store = getClusterOrThrow(clusters, ref.cluster);
+  const { readable } = await permissions.authorize(credentials, {
+    readable: agentWorkloadReadPermission,
+  });
+  const cached = store.schedules.cache.get(ref);
+  const known = cached ? toLiveSchedule(sealer, store, cached).resource : ref;
   requireNamespace(store, ref.namespace, 'write', {
+    isHidden: !readable.includes(known),
     notFound: () => scheduleNotFoundError(ref),
   });
   const schedule = await store.schedules.read(ref);
   if (!schedule) throw scheduleNotFoundError(ref);
   const { resource } = toLiveSchedule(sealer, store, schedule);
-  const { readable } = await permissions.authorize(credentials, {
-    readable: agentWorkloadReadPermission,
-  });
   if (!readable.includes(resource)) throw scheduleNotFoundError(ref);
   return { store, schedule };
 }

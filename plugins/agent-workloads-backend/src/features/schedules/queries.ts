@@ -10,10 +10,7 @@ import {
   type SchedulePage,
   type ScheduleView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  findClusterProblem,
-  findNamespaceGaps,
-} from '../../core/api/inventory/cacheGaps';
+import { findGaps } from '../../core/api/inventory/cacheGaps';
 import { summarizeGaps } from '../../core/api/inventory/patternGaps';
 import { CONTENT_PERMISSIONS } from '../../core/api/masking/disclosure';
 import type { AllowedNamespaces } from '../../core/api/permissions/NamespacePermissions';
@@ -80,13 +77,15 @@ export async function getSchedule(
   const { clusters, sealer } = context;
   const store = getClusterOrThrow(clusters, ref.cluster);
   const viewer = await resolveViewer(context);
-  requireNamespace(store, ref.namespace, 'read', {
-    kinds: [],
-    notFound: () => scheduleNotFoundError(ref),
-  });
+  const cached = store.schedules.cache.get(ref);
+  if (!cached)
+    requireNamespace(store, ref.namespace, 'read', {
+      kinds: [],
+      isHidden: !viewer.readable.includes(ref),
+      notFound: () => scheduleNotFoundError(ref),
+    });
   // A new one may not be in the cache yet.
-  const schedule =
-    store.schedules.cache.get(ref) ?? (await store.schedules.read(ref));
+  const schedule = cached ?? (await store.schedules.read(ref));
   const entry = schedule && toLiveSchedule(sealer, store, schedule);
   if (!entry || !viewer.readable.includes(entry.resource))
     throw scheduleNotFoundError(ref);
@@ -197,9 +196,7 @@ function findScheduleGaps(
     )
     .flatMap(store => {
       const cluster = store.name;
-      const message = findClusterProblem(store, ['schedules'], visible);
-      if (message !== undefined) return [{ cluster, message }];
-      const gaps = findNamespaceGaps(store, ['schedules'], visible);
+      const gaps = findGaps(store, ['schedules'], visible);
       // An old installation is the same problem in all namespaces.
       const messages = new Set(gaps.map(gap => gap.message));
       const [only] = messages;

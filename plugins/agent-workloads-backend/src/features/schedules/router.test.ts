@@ -9,7 +9,7 @@ import request from 'supertest';
 import {
   agentWorkloadConditions,
   createAgentWorkloadConditionalDecision,
-} from '../../core/api/permissions';
+} from '../../core/api/permissions/policyConditions';
 import {
   anEnvironment,
   aSchedule,

@@ -128,6 +128,15 @@ it("only warns of an older role that can't read CronWorkflows, and only with sho
   ]);
 });
 
+it('gives only the command for the finalizer in a namespace that is being deleted', async () => {
+  const { store, check } = aSetup({}, /demo/);
+  store.terminatingNamespaces.add('demo');
+  store.workloads.unlisted.set('demo', { reason: 'Forbidden', message: '' });
+  expect((await check()).filter(line => !line.healthy)).toMatchObject([
+    { what: 'demo: Deletion', cure: [expect.stringContaining('finalizers')] },
+  ]);
+});
+
 it('names each mistake in a connection', async () => {
   const { store, check } = aSetup(
     {

@@ -55,7 +55,8 @@ export async function checkConnectedNamespaces(
   cluster: CheckedCluster,
 ): Promise<SetupLine[]> {
   const pending = [...cluster.store.connections.values()].filter(
-    ({ pattern }) => !pattern,
+    ({ pattern, namespace }) =>
+      !pattern && !cluster.store.isTerminating(namespace),
   );
   const lines: SetupLine[] = [];
   while (pending.length > 0) {

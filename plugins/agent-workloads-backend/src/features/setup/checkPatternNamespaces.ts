@@ -5,7 +5,8 @@ import {
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { readNamespaceOwner } from '../../core/domain/pipeline/connected/patterns';
-import type { ClusterStore } from '../../core/kube/ClusterStore';
+import type { ClusterStore, AccessProblem } from '../../core/kube/ClusterStore';
+import { listNamespaces } from '../../core/kube/namespaces/listNamespaces';
 import type { PatternStatus } from '../../core/kube/patterns/PatternStatus';
 import { CREATING_LABEL } from '../provisioning';
 import { formatFinalizerRemoval } from './checkReadOnly';
@@ -23,11 +24,9 @@ export function checkPatternNamespaces(
   status: PatternStatus,
   user: string,
 ): SetupLine[] {
-  const terminating = status.namespaces.filter(
-    ({ metadata }) => metadata.deletionTimestamp,
+  const hanging = status.namespaces.filter(
+    each => each.metadata.deletionTimestamp && isHanging(store, each),
   );
-  const hanging = terminating.filter(each => isHanging(store, each));
-  const leaving = new Set(terminating.map(({ metadata }) => metadata.name));
   const withoutOwner = status.namespaces.filter(
     ({ metadata }) =>
       store.connections.has(metadata.name) &&
@@ -36,16 +35,15 @@ export function checkPatternNamespaces(
   );
   const unfinished = status.namespaces.filter(
     ({ metadata }) =>
-      metadata.labels?.[CREATING_LABEL] && !leaving.has(metadata.name),
+      metadata.labels?.[CREATING_LABEL] && !metadata.deletionTimestamp,
   );
   return [
     ...report(
       unfinished.map(({ metadata }) => metadata.name),
       describeUnfinished,
     ),
-    ...report(
-      status.unbound.filter(name => !leaving.has(name)),
-      name => describeUnbound(store, name, user),
+    ...report(listWithProblem(store, 'Unbound'), name =>
+      describeUnbound(store, name, user),
     ),
     ...report(status.environments, name => describeEnvironment(store, name)),
     ...report(
@@ -57,6 +55,23 @@ export function checkPatternNamespaces(
       name => describeOwner(store, name),
     ),
   ];
+}
+
+/** Names the other namespaces whose deletion has taken the backend's access. It can't see whether one hangs. */
+export function checkDeletedNamespaces(store: ClusterStore): SetupLine[] {
+  const deleted = listWithProblem(store, 'Terminating').filter(
+    name => !store.findPattern(name),
+  );
+  return report(deleted, name => ({
+    ...describeHanging(name),
+    reason: `The namespace is being deleted, or is gone. If its deletion doesn't end, remove the finalizer ${ARCHIVE_FINALIZER} from its runs. If app-config names it, remove it there`,
+  }));
+}
+
+function listWithProblem(store: ClusterStore, reason: AccessProblem['reason']) {
+  return listNamespaces(store).filter(
+    name => store.resolve(name, ['workloads']).problem?.reason === reason,
+  );
 }
 
 function report(

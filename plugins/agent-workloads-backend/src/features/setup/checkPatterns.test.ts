@@ -27,7 +27,10 @@ const names = (count: number) =>
 
 async function check(
   connected: string[],
-  status: Partial<PatternStatus> = {},
+  {
+    unbound = [],
+    ...status
+  }: Partial<PatternStatus> & { unbound?: string[] } = {},
   hidden?: string,
   entry = {},
 ) {
@@ -42,9 +45,15 @@ async function check(
     store.connect(
       aConnectedNamespace({ ...entry, namespace, pattern: 'jobs-*' }),
     );
+  for (const name of unbound) {
+    store.connect(aConnectedNamespace({ namespace: name, pattern: 'jobs-*' }));
+    store.workloads.unlisted.set(name, { reason: 'Unbound', message: '' });
+  }
+  for (const { metadata } of status.namespaces ?? [])
+    if (metadata.deletionTimestamp)
+      store.terminatingNamespaces.add(metadata.name);
   store.patternStatus = {
     namespaces: connected.map(name => aNamespace(name)),
-    unbound: [],
     environments: [],
     ...status,
   };

@@ -46,6 +46,7 @@ import {
   checkSigning,
 } from './checkConfig';
 import { checkConnectedNamespaces } from './checkConnectedNamespaces';
+import { checkDeletedNamespaces } from './checkPatternNamespaces';
 import { checkPatterns } from './checkPatterns';
 import { checkActionSources, checkNotifications } from './checkPlugins';
 import { checkSkippedRuns } from './checkSkippedRuns';
@@ -228,14 +229,16 @@ async function checkConnection(
     return [{ what, healthy: false, reason: store.problem }];
   try {
     const { watchesAll, connections } = store;
-    const namespaces = store.namespaces.filter(name => !connections.has(name));
+    const staying = store.namespaces.filter(name => !store.isTerminating(name));
+    const namespaces = staying.filter(name => !connections.has(name));
     const { problems, user = 'The backend' } = await checkCluster({
       apiFetch,
       kubectl: 'kubectl',
       namespaces: watchesAll ? [] : namespaces.slice(0, MAX_ENVIRONMENTS),
-      connected: [...connections.keys()].filter(
-        name => store.resolve(name).isListed || !store.findPattern(name),
-      ),
+      connected: [...connections.keys()].filter(name => {
+        const { isListed, pattern, isTerminating } = store.resolve(name);
+        return !isTerminating && (isListed || !pattern);
+      }),
       onlyConnected:
         !watchesAll && namespaces.length === 0 && hasConnections(store),
     });
@@ -253,6 +256,7 @@ async function checkConnection(
       ...(await checkRetiredKeys(services, store)),
       ...checkCleanup(services, store),
       ...checkSharedValues(services, store.name),
+      ...checkDeletedNamespaces(store),
       ...(await checkConnectedNamespaces(services, { store, apiFetch, user })),
       ...(await checkPatterns({ services, store, apiFetch, user })),
       ...checkOutdated(services, store),

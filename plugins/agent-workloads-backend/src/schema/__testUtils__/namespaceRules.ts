@@ -127,7 +127,13 @@ export const NAMESPACE_RULES: Record<string, NamespaceRule> = {
   retryRun: WRITE_TO_RUN,
   stopRun: WRITE_TO_RUN,
   getAttempt: ATTEMPT,
-  listEvents: ATTEMPT,
+  listEvents: {
+    ...ATTEMPT,
+    'environment, forbidden': 503,
+    'selector, not listed yet': 503,
+    'without its RoleBinding': 503,
+    'being deleted': 409,
+  },
   listArtifacts: ATTEMPT,
   readArtifact: { ...ATTEMPT, 'without its label': 404 },
   listResults: ATTEMPT,
@@ -135,7 +141,7 @@ export const NAMESPACE_RULES: Record<string, NamespaceRule> = {
     ...onlyEnvironments(ALWAYS, 404),
     'pattern, not listed yet': 503,
   },
-  readLog: { ...READ, 'without its RoleBinding': 'ok', 'being deleted': 'ok' },
+  readLog: { ...READ, 'being deleted': 409 },
 
   getGate: ATTEMPT,
   getAttestation: ATTEMPT,
@@ -158,6 +164,7 @@ export const NAMESPACE_RULES: Record<string, NamespaceRule> = {
   createSchedule: LAUNCH,
   getSchedule: {
     ...ATTEMPT,
+    'environment, forbidden': 503,
     'selector, not listed yet': 503,
     unmanaged: 404,
     'without its label': 404,

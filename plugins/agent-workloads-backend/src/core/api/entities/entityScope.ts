@@ -5,7 +5,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import type { CatalogMetadata } from '../inventory/readCatalogMetadata';
-import { toNamespaceRef } from '../permissions';
+import { toNamespaceRef } from '../permissions/namespaceResource';
 
 /** A query for some of an entity's runs. */
 export type ScopeQuery = Pick<

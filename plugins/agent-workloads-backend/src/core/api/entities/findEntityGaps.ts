@@ -3,7 +3,8 @@ import type { Clusters } from '../../kube/Clusters';
 import { findKnownConnection } from '../../kube/namespaces/getConnection';
 import { findWorkloadGaps, WATCHED_KINDS } from '../inventory/cacheGaps';
 import { summarizeGaps } from '../inventory/patternGaps';
-import { type AllowedNamespaces, toNamespaceRef } from '../permissions';
+import type { AllowedNamespaces } from '../permissions/NamespacePermissions';
+import { toNamespaceRef } from '../permissions/namespaceResource';
 import type { ScopeQuery } from './entityScope';
 
 /**

@@ -6,7 +6,8 @@ import {
   type EnvironmentView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ClusterStore, ConfigMap } from '../../kube/ClusterStore';
-import { type NamespaceAccess, toNamespaceRef } from '../permissions';
+import type { NamespaceAccess } from '../permissions/NamespacePermissions';
+import { toNamespaceRef } from '../permissions/namespaceResource';
 import type { Clusters } from '../../kube/Clusters';
 import { readCatalogMetadata } from './readCatalogMetadata';
 

@@ -2,10 +2,10 @@ import type { Gap } from '@agent-workloads/backstage-plugin-agent-workloads-comm
 import type { ClusterStore, AccessProblem } from '../../kube/ClusterStore';
 import type { CachedKind } from '../../kube/namespaces/ResolvedNamespace';
 import {
-  listConnections,
   listUnknownPatterns,
+  listNamespaces,
 } from '../../kube/namespaces/listNamespaces';
-import type { AllowedNamespaces } from '../permissions';
+import type { AllowedNamespaces } from '../permissions/NamespacePermissions';
 import type { Clusters } from '../../kube/Clusters';
 import { describeUnreadableTemplates } from '../../kube/templates';
 
@@ -63,27 +63,54 @@ export function findGapProblem(
   return problem?.reason === 'Terminating' ? undefined : problem;
 }
 
+function describeGap(
+  store: ClusterStore,
+  namespace: string,
+  kinds: readonly CachedKind[],
+): string | undefined {
+  const own = kinds.filter(kind => kind !== 'clusterTemplates');
+  if (!findGapProblem(store, namespace, own))
+    return own.length < kinds.length
+      ? describeUnreadableTemplates(store, namespace)
+      : undefined;
+  // Without any access, each kind would only repeat this.
+  const { reason, message } =
+    findGapProblem(store, namespace, ['workloads']) ?? {};
+  if (reason === 'Unbound' || reason === 'Forbidden') return message;
+  const problems = own.flatMap(kind => {
+    const problem = findGapProblem(store, namespace, [kind]);
+    return problem ? `${kind}: ${problem.message}` : [];
+  });
+  return problems.join('; ');
+}
+
 /** Namespaces that the backend can't read, while others work. */
 export function findNamespaceGaps(
   store: ClusterStore,
   kinds: readonly CachedKind[],
   visible: AllowedNamespaces,
 ): Gap[] {
-  const gaps = store.namespaces.flatMap(namespace => {
+  const gaps = listNamespaces(store).flatMap(namespace => {
     const gap = { cluster: store.name, namespace };
-    const found = findGapProblem(store, namespace, kinds);
-    if (!found || !visible.includes(gap)) return [];
-    if (found.reason === 'Unbound') return { ...gap, message: found.message };
-    const problems = kinds.flatMap(kind => {
-      const problem = findGapProblem(store, namespace, [kind]);
-      return problem ? `${kind}: ${problem.message}` : [];
-    });
-    return { ...gap, message: problems.join('; ') };
+    const message = describeGap(store, namespace, kinds);
+    return message && visible.includes(gap) ? { ...gap, message } : [];
   });
   if (listUnknownPatterns(store).length === 0) return gaps;
   const message =
     "The backend hasn't listed the namespaces that its patterns connect. If this continues, ask an administrator to check the Setup page";
   return [...gaps, { cluster: store.name, message }];
+}
+
+/** What a list of these kinds may lack: either the whole cluster, or some of its namespaces. */
+export function findGaps(
+  store: ClusterStore,
+  kinds: readonly CachedKind[],
+  visible: AllowedNamespaces,
+): Gap[] {
+  const message = findClusterProblem(store, kinds, visible);
+  return message === undefined
+    ? findNamespaceGaps(store, kinds, visible)
+    : [{ cluster: store.name, message }];
 }
 
 /** What a list of pipelines or environments may lack. */
@@ -92,40 +119,10 @@ export function findInventoryGaps(
   where: { cluster?: string },
   visible: AllowedNamespaces,
 ): Gap[] {
+  const kinds = ['templates', 'environments', 'clusterTemplates'] as const;
   return [...clusters.values()]
     .filter(({ name }) => where.cluster === undefined || name === where.cluster)
-    .flatMap(store => {
-      const kinds = ['templates', 'environments'] as const;
-      const message = findClusterProblem(
-        store,
-        [...kinds, 'clusterTemplates'],
-        visible,
-      );
-      return message === undefined
-        ? addClusterTemplateGaps(
-            findNamespaceGaps(store, kinds, visible),
-            store,
-            visible,
-          )
-        : [{ cluster: store.name, message }];
-    });
-}
-
-/** A namespace has at most one gap. */
-function addClusterTemplateGaps(
-  gaps: Gap[],
-  store: ClusterStore,
-  visible: AllowedNamespaces,
-): Gap[] {
-  const reported = new Set(gaps.map(({ namespace }) => namespace));
-  const added = listConnections(store).flatMap(({ namespace }) => {
-    const place = { cluster: store.name, namespace };
-    const message = describeUnreadableTemplates(store, namespace);
-    return message && visible.includes(place) && !reported.has(namespace)
-      ? { ...place, message }
-      : [];
-  });
-  return [...gaps, ...added];
+    .flatMap(store => findGaps(store, kinds, visible));
 }
 
 /** What a list of workloads may lack. */
@@ -134,10 +131,7 @@ export function findWorkloadGaps(
   visible: AllowedNamespaces,
   kinds: readonly CachedKind[] = ['workloads', 'workflows'],
 ): Gap[] {
-  return [...clusters.values()].flatMap(store => {
-    const message = findClusterProblem(store, kinds, visible);
-    return message === undefined
-      ? findNamespaceGaps(store, kinds, visible)
-      : [{ cluster: store.name, message }];
-  });
+  return [...clusters.values()].flatMap(store =>
+    findGaps(store, kinds, visible),
+  );
 }

@@ -17,10 +17,10 @@ import { readTemplateKubernetesId } from '../../domain/run/kubernetesId';
 import { hasAllWords, toSearchWords } from '../../domain/searchWords';
 import type { Clusters } from '../../kube/Clusters';
 import type { ClusterStore } from '../../kube/ClusterStore';
-import { listLaunchNamespaces } from '../../kube/namespaces/listNamespaces';
+import { listNamespaces } from '../../kube/namespaces/listNamespaces';
 import { getConnection } from '../../kube/namespaces/getConnection';
 import { findEnvironment, getClusterTemplates } from '../../kube/templates';
-import type { NamespaceAccess } from '../permissions';
+import type { NamespaceAccess } from '../permissions/NamespacePermissions';
 
 /** A template in a namespace that may launch it. */
 export interface FoundPipeline {
@@ -139,7 +139,7 @@ function listTemplates(
     namespace: template.metadata.namespace,
     template,
   }));
-  const shared = listLaunchNamespaces(store)
+  const shared = listNamespaces(store)
     .filter(namespace => namespace === (only ?? namespace))
     .flatMap(namespace =>
       (getClusterTemplates(store, namespace)?.list() ?? []).map(template => ({

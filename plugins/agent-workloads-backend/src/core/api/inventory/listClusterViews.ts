@@ -1,5 +1,5 @@
 import type { ClusterView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { AllowedNamespaces } from '../permissions';
+import type { AllowedNamespaces } from '../permissions/NamespacePermissions';
 import type { Clusters } from '../../kube/Clusters';
 import {
   findClusterProblem,

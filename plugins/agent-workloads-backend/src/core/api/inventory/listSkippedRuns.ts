@@ -3,7 +3,7 @@ import { listConnections } from '../../kube/namespaces/listNamespaces';
 import { findKnownConnection } from '../../kube/namespaces/getConnection';
 import { WatermarkStore } from '../../storage/WatermarkStore';
 import type { CoreServices } from '../../wiring/createCoreServices';
-import type { AllowedNamespaces } from '../permissions';
+import type { AllowedNamespaces } from '../permissions/NamespacePermissions';
 import { summarizeByPattern } from './patternGaps';
 
 const SHOWN_MS = 24 * 60 * 60_000;

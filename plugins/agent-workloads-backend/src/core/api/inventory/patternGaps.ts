@@ -7,8 +7,6 @@ import { findKnownConnection } from '../../kube/namespaces/getConnection';
 /** One mistake, such as a missing RoleBinding in a shared base, can affect all namespaces of a pattern. */
 const MAX_NAMED = 5;
 
-type Place = Pick<Gap, 'cluster' | 'namespace'>;
-
 /** Leaves out the gaps in a pattern's namespaces that don't concern a request. */
 export function filterPatternGaps(
   clusters: Clusters,
@@ -30,7 +28,7 @@ export function summarizeGaps(clusters: Clusters, gaps: readonly Gap[]): Gap[] {
 }
 
 /** Keeps the first entries of each pattern. One more, whose namespace is the pattern, stands for the rest. */
-export function summarizeByPattern<T extends Place>(
+export function summarizeByPattern<T extends Omit<Gap, 'message'>>(
   clusters: Clusters,
   entries: readonly T[],
   summarize: (first: T, count: number) => T,

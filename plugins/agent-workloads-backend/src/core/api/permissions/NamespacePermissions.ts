@@ -17,8 +17,9 @@ import {
   type PermissionRuleset,
 } from '@backstage/plugin-permission-node';
 import { assertOwnerKnown } from '../../kube/namespaces/requireNamespace';
+import type { Clusters } from '../../kube/Clusters';
 import { authorizeBatch } from './authorizeBatch';
-import { getNamespaceResource, type Environments } from './loadNamespaces';
+import { getNamespaceResource } from './loadNamespaces';
 import {
   toNamespaceRef,
   type NamespaceFilter,
@@ -50,7 +51,7 @@ export interface NamespaceAccess {
 /** The only place that asks the permission framework about namespaces. Lists and single reads use the same decision. */
 export class NamespacePermissions {
   readonly #permissions: PermissionsService;
-  readonly #clusters: Environments;
+  readonly #clusters: Clusters;
   readonly #isAllowed: (
     decision: PolicyDecision,
     namespace: NamespaceResource | undefined,
@@ -58,7 +59,7 @@ export class NamespacePermissions {
 
   constructor(options: {
     permissions: PermissionsService;
-    clusters: Environments;
+    clusters: Clusters;
     rules: PermissionRuleset<
       NamespaceResource,
       NamespaceFilter,

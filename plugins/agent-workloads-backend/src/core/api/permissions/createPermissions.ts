@@ -6,7 +6,8 @@ import {
   agentWorkloadNamespacePermissions,
   agentWorkloadPermissions,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { loadNamespaces, type Environments } from './loadNamespaces';
+import type { Clusters } from '../../kube/Clusters';
+import { loadNamespaces } from './loadNamespaces';
 import { NamespacePermissions } from './NamespacePermissions';
 import { agentWorkloadNamespaceResourceRef } from './namespaceResource';
 import { agentWorkloadNamespaceRules } from './namespaceRules';
@@ -18,7 +19,7 @@ import { WorkloadPermissions } from './WorkloadPermissions';
 export function createPermissions(options: {
   permissions: PermissionsService;
   permissionsRegistry: PermissionsRegistryService;
-  clusters: Environments;
+  clusters: Clusters;
   /** Loads workloads for conditions that the permission framework evaluates itself. */
   loadWorkloads(
     refs: readonly string[],

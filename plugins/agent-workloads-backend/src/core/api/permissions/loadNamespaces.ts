@@ -2,7 +2,7 @@ import {
   ANNOTATIONS,
   ENVIRONMENT_CONFIGMAP,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { ClusterStore } from '../../kube/ClusterStore';
+import type { Clusters } from '../../kube/Clusters';
 import { findKnownConnection } from '../../kube/namespaces/getConnection';
 import {
   parseNamespaceRef,
@@ -10,15 +10,9 @@ import {
   type NamespaceResource,
 } from './namespaceResource';
 
-/** The environments and connections of each cluster. They name the owners of namespaces. */
-export type Environments = ReadonlyMap<
-  string,
-  Pick<ClusterStore, 'environments' | 'connections' | 'resolve'>
->;
-
 /** A namespace with the owner of its connection or environment. The namespace need not exist. */
 export function getNamespaceResource(
-  clusters: Environments,
+  clusters: Clusters,
   { cluster, namespace }: NamespaceRef,
 ): NamespaceResource {
   const store = clusters.get(cluster);
@@ -35,7 +29,7 @@ export function getNamespaceResource(
 /** Loads namespaces for the permission framework. */
 export async function loadNamespaces(
   refs: readonly string[],
-  clusters: Environments,
+  clusters: Clusters,
 ): Promise<Array<NamespaceResource | undefined>> {
   return refs.map(text => {
     const ref = parseNamespaceRef(text);

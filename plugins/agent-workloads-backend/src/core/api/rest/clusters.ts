@@ -9,6 +9,7 @@ import {
   type EnvironmentView,
   type ListPipelinesQuery,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { findKnownConnection } from '../../kube/namespaces/getConnection';
 import { describeSharedServices } from '../inventory/describeSharedServices';
 import { listClusterViews } from '../inventory/listClusterViews';
 import { listSkippedRuns } from '../inventory/listSkippedRuns';
@@ -123,11 +124,8 @@ export function addClusterRoutes(
             ),
           ),
         mayCreate: !view.changeable.isDenied,
-        // A pattern's namespaces are never environments.
-        incomplete: filterPatternGaps(
-          clusters,
-          findInventoryGaps(clusters, where, view.visible),
-          () => false,
+        incomplete: findInventoryGaps(clusters, where, view.visible).filter(
+          gap => !findKnownConnection(clusters, gap),
         ),
       };
     }),

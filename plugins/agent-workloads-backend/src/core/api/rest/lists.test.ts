@@ -8,7 +8,7 @@ import request from 'supertest';
 import {
   agentWorkloadConditions,
   createAgentWorkloadConditionalDecision,
-} from '../permissions';
+} from '../permissions/policyConditions';
 import { aWorkload } from '../../../testUtils';
 import { anArchivedAttempt } from '../../wiring/__testUtils__/anArchivedAttempt';
 import {

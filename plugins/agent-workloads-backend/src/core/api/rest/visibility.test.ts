@@ -11,7 +11,7 @@ import request from 'supertest';
 import {
   agentWorkloadNamespaceConditions,
   createAgentWorkloadNamespaceConditionalDecision,
-} from '../permissions';
+} from '../permissions/policyConditions';
 import { anEnvironment, aTemplate } from '../../../testUtils';
 import { startApi } from '../../wiring/__testUtils__/startApi';
 

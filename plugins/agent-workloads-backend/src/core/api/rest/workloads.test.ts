@@ -5,7 +5,7 @@ import request from 'supertest';
 import {
   agentWorkloadConditions,
   createAgentWorkloadConditionalDecision,
-} from '../permissions';
+} from '../permissions/policyConditions';
 import { aGate, aWorkflow, aWorkload } from '../../../testUtils';
 import { anArchivedAttempt } from '../../wiring/__testUtils__/anArchivedAttempt';
 import {

@@ -20,7 +20,10 @@ import { getStopIntent } from '../../domain/workload/stop';
 import { getAttemptBeginning } from '../../domain/workload/getAttemptBeginning';
 import { computeStanding } from '../../domain/workload/standing';
 import { requireNamespace } from '../../kube/namespaces/requireNamespace';
-import { getConnection } from '../../kube/namespaces/getConnection';
+import {
+  getConnection,
+  findKnownConnection,
+} from '../../kube/namespaces/getConnection';
 import type { AttemptRecord, History } from '../../storage/history/History';
 import type { Lineage } from '../../domain/workload/lineage';
 import type { Sealer } from '../../domain/workload/seals/Sealer';
@@ -139,7 +142,11 @@ export class LiveWorkloads {
     { readable }: { readable: Pick<AllowedWorkloads, 'includes'> },
   ): Promise<LiveWorkload> {
     const store = getClusterOrThrow(this.#clusters, ref.cluster);
+    const owner = findKnownConnection(this.#clusters, ref)?.owner;
     requireNamespace(store, ref.namespace, 'write', {
+      isHidden: !readable.includes(
+        this.find(ref)?.resource ?? { ...ref, owner },
+      ),
       notFound: () => createWorkloadNotFoundError(ref),
     });
     const workload = await store.readWorkload(ref);
@@ -241,11 +248,11 @@ export class LiveWorkloads {
   getArchivedSnapshot(record: AttemptRecord): WorkloadSnapshot {
     const { clusterUid, namespace, workloadUid: uid } = record;
     const workload = { metadata: { namespace, uid } };
-    const message = explainLastState(this.#clusters, record);
-    return toArchivedSnapshot(
-      message ? { ...record, status: { ...record.status, message } } : record,
-      createWorkloadSeals(this.#sealer, clusterUid, workload),
-    );
+    const seals = createWorkloadSeals(this.#sealer, clusterUid, workload);
+    return {
+      ...toArchivedSnapshot(record, seals),
+      unfollowedReason: explainLastState(this.#clusters, record),
+    };
   }
 
   #buildVerifiedSnapshot(

@@ -67,6 +67,8 @@ export interface WorkloadSnapshot {
   archivedNodes?: readonly NodeView[];
   /** The cluster of a live workload. Says whether the backend may write there. */
   store?: ClusterStore;
+  /** Of an archived attempt that hasn't ended: why the backend doesn't follow it. */
+  unfollowedReason?: string;
 }
 
 /** Compares times as text: `since` must have the format of the API server. */

@@ -8,7 +8,7 @@ import request from 'supertest';
 import {
   agentWorkloadConditions,
   createAgentWorkloadConditionalDecision,
-} from '../permissions';
+} from '../permissions/policyConditions';
 import { anArchivedAttempt } from '../../wiring/__testUtils__/anArchivedAttempt';
 import { putLaunched } from '../../wiring/__testUtils__/putWorkloads';
 import { startApi } from '../../wiring/__testUtils__/startApi';

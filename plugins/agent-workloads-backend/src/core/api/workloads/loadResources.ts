@@ -1,5 +1,8 @@
 import type { History } from '../../storage/history/History';
-import { parseResourceRef, type WorkloadResource } from '../permissions';
+import {
+  parseResourceRef,
+  type WorkloadResource,
+} from '../permissions/resource';
 import type { LiveWorkloads } from './LiveWorkloads';
 import { toArchivedResource } from './WorkloadSnapshot';
 

@@ -15,7 +15,7 @@ import { getConnection } from '../../kube/namespaces/getConnection';
 import { createTemplateLookup } from '../../kube/templates';
 import type { ClusterStore, NewWorkload } from '../../kube/ClusterStore';
 import type { TargetResolver } from '../../reconciler/resolveTarget';
-import type { NamespacePermissions } from '../permissions';
+import type { NamespacePermissions } from '../permissions/NamespacePermissions';
 import type { ApproverValidator } from './ApproverValidator';
 import type { LauncherServices } from './assertLauncher';
 import type { Person } from './CallerResolver';

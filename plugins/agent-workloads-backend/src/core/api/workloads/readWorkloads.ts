@@ -410,24 +410,15 @@ async function findWorkload(
   }
   const record = await context.history.findByName(ref);
   if (!record) {
-    await assertMissing(context, ref);
+    const { namespacePermissions, credentials } = context;
+    // Only callers who may see the namespace learn that the backend can't read it.
+    if (isAllowedIn(await namespacePermissions.getVisible(credentials), ref))
+      context.liveWorkloads.assertMissing(ref);
   }
   if (!record || !readable.includes(toArchivedResource(record))) {
     throw createWorkloadNotFoundError(ref);
   }
   return { kind: 'archived', record };
-}
-
-/** Only callers who may see the namespace learn that the backend can't read it. */
-async function assertMissing(
-  context: CallContext,
-  ref: WorkloadRef,
-): Promise<void> {
-  const { namespacePermissions, liveWorkloads } = context;
-  const visible = await namespacePermissions.getVisible(context.credentials);
-  if (isAllowedIn(visible, ref)) {
-    liveWorkloads.assertMissing(ref);
-  }
 }
 
 export function buildViewContext(

@@ -96,7 +96,7 @@ export function toWorkloadSummary(
     ...computeStanding(status),
     wait: showRunWait(snapshot, { ...context, disclosure }),
     argoPhase: status.argoPhase,
-    message: redact(getStatusMessage(snapshot)),
+    message: redact(findWriteProblem(snapshot) ?? status.message),
     // The status of a running outside run has none until it reaches a gate.
     progress: parseProgress(
       status.progress ?? (workflowRef && snapshot.workflow?.status?.progress),
@@ -121,22 +121,17 @@ function disclose(
   return getDisclosure(caller, resource, kind.usesConnection);
 }
 
-/**
- * If the controller can't write to the cluster, the status is stale, so report that problem
- * instead.
- */
-function getStatusMessage(snapshot: WorkloadSnapshot): string | undefined {
-  const { status } = snapshot;
-  return isFinalPhase(status.phase)
-    ? status.message
-    : findWriteProblem(snapshot) ?? status.message;
-}
-
+/** Why the status of an unfinished run may be out of date, and nobody can decide at its gates. */
 function findWriteProblem({
   store,
   resource,
+  status,
+  unfollowedReason,
 }: WorkloadSnapshot): string | undefined {
-  return store && findWriteRefusal(store, resource.namespace)?.message;
+  if (isFinalPhase(status.phase)) return undefined;
+  return store
+    ? findWriteRefusal(store, resource.namespace)?.message
+    : unfollowedReason;
 }
 
 /** Ends with "…" if it is shortened. */
@@ -163,6 +158,7 @@ export function toWorkloadDetail(
       message: redactMessage(condition.message, disclosure),
     })),
     attempts,
+    writeProblem: findWriteProblem(snapshot),
     gateHistory: buildGateHistory(snapshot, context).map(gate =>
       redactGate(gate, disclosure),
     ),

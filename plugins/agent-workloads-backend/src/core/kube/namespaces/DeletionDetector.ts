@@ -9,12 +9,12 @@ import type { ListWatch } from '../WatchLoop';
  * the Namespaces that config names, and their RoleBindings go first.
  */
 export class DeletionDetector {
-  readonly #api: Pick<KubeApi, 'read'>;
+  readonly #api: KubeApi;
   readonly #terminating = new Set<string>();
   /** A missing namespace that was never listed is a mistake in config, and no deletion. */
   readonly #listed = new Set<string>();
 
-  constructor(api: Pick<KubeApi, 'read'>) {
+  constructor(api: KubeApi) {
     this.#api = api;
   }
 

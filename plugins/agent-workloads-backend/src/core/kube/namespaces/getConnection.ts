@@ -1,5 +1,6 @@
 import { ServiceUnavailableError } from '@backstage/errors';
 import type { Connection } from '../../domain/pipeline/connected/Connection';
+import type { Clusters } from '../Clusters';
 import type { ClusterStore } from '../ClusterStore';
 
 /**
@@ -17,14 +18,14 @@ export function getConnection(
 
 /** For what can do without the connection, such as a link beside an archived run. Undefined says nothing about the namespace. */
 export function findKnownConnection(
-  clusters: ReadonlyMap<string, Pick<ClusterStore, 'connections'>>,
+  clusters: Clusters,
   { cluster, namespace = '' }: { cluster: string; namespace?: string },
 ): Connection | undefined {
   return clusters.get(cluster)?.connections.get(namespace);
 }
 
 export function createUnknownNamespaceError(
-  store: Pick<ClusterStore, 'name'>,
+  store: ClusterStore,
   name: string,
 ): Error {
   return new ServiceUnavailableError(

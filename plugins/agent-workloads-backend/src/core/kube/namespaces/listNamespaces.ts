@@ -14,8 +14,8 @@ export function listUnknownPatterns(
   return store.patternsSynced ? [] : store.patterns;
 }
 
-/** The namespaces that may launch. If the backend watches all namespaces, only environments and connected ones may. */
-export function listLaunchNamespaces(store: ClusterStore): readonly string[] {
+/** The watched namespaces. If the backend watches all, only those that are connected or set up as environments. */
+export function listNamespaces(store: ClusterStore): readonly string[] {
   if (!store.watchesAll) return store.namespaces;
   const environments = store.environments
     .list()

@@ -17,7 +17,7 @@ import type { CachedKind, ResolvedNamespace } from './ResolvedNamespace';
 
 /**
  * What a caller does in a namespace:
- * - `read` looks objects up in the caches.
+ * - `read` looks objects up in the caches, or with empty `kinds` in the cluster.
  * - `write` changes an object that it reads from the cluster, so it works before the caches are filled.
  * - `launch` does both, to start a run.
  */
@@ -32,6 +32,8 @@ interface Options {
   operation?: WorkflowOperation;
   /** Refuses a namespace that the backend doesn't watch, with the error of a missing object. */
   notFound?: () => Error;
+  /** True if the caller may not read the object. `notFound` then also hides that the backend has no access. */
+  isHidden?: boolean;
 }
 
 const LOOKUP_KINDS = ['workloads', 'templates', 'environments'] as const;
@@ -43,15 +45,17 @@ export function requireNamespace(
   access: Access,
   options: Options = {},
 ): ResolvedNamespace {
+  const { notFound, isHidden, operation } = options;
   const { kinds = access === 'write' ? [] : LOOKUP_KINDS } = options;
   const namespace = store.resolve(name, kinds);
   if (access === 'launch') assertAcceptsRuns(store, name, namespace);
   assertReadable(store, name, namespace, options);
   const refusal =
-    access !== 'read' && findWriteRefusal(store, name, options.operation);
-  if (refusal) throw refusal;
-  if (namespace.kind === 'unmanaged' && options.notFound)
-    throw options.notFound();
+    access === 'read'
+      ? kinds.length === 0 && findAccessRefusal(store, name)
+      : findWriteRefusal(store, name, operation);
+  if (refusal && !(isHidden && notFound && !store.writeProblem)) throw refusal;
+  if (notFound && (refusal || namespace.kind === 'unmanaged')) throw notFound();
   return namespace;
 }
 
@@ -63,34 +67,50 @@ export function findWriteRefusal(
 ): Error | undefined {
   if (store.writeProblem)
     return new ServiceUnavailableError(store.writeProblem);
-  const namespace = store.resolve(name, ['workloads']);
-  const { kind, pattern, problem } = namespace;
-  if (kind === 'unmanaged' && pattern)
+  const namespace = store.resolve(name, []);
+  if (namespace.kind === 'unmanaged' && namespace.pattern)
     return new NotFoundError(
       `The namespace ${name} isn't connected, so Backstage can't change its workloads. Give it its pattern's label, or use Argo`,
-    );
-  if (problem?.reason === 'Terminating') return createTerminatingError(name);
-  if (problem?.reason === 'Unbound' || problem?.reason === 'Forbidden')
-    return new ServiceUnavailableError(
-      `The backend has no access to the namespace ${name}. Ask an administrator to check the Setup page`,
     );
   const readOnly =
     operation &&
     namespace.kind === 'connected' &&
     describeReadOnly(namespace.connection, operation);
-  return readOnly ? new ConflictError(readOnly) : undefined;
+  return readOnly
+    ? new ConflictError(readOnly)
+    : findAccessRefusal(store, name);
+}
+
+/** Why the API server would refuse any request in the namespace. */
+function findAccessRefusal(
+  store: ClusterStore,
+  name: string,
+): Error | undefined {
+  const { reason } = store.resolve(name, ['workloads']).problem ?? {};
+  if (reason === 'Terminating') return createTerminatingError(name);
+  if (reason !== 'Unbound' && reason !== 'Forbidden') return undefined;
+  return new ServiceUnavailableError(
+    `The backend has no access to the namespace ${name}. Ask an administrator to check the Setup page`,
+  );
 }
 
 /** Throws while the first lists are missing. Unlike `requireNamespace`, it tells a caller without permissions no reason. */
-export function assertOwnerKnown(
-  store: Pick<ClusterStore, 'resolve'>,
-  name: string,
-): void {
+export function assertOwnerKnown(store: ClusterStore, name: string): void {
   const { kind, problem } = store.resolve(name, ['environments']);
   if (kind !== 'connected' && problem?.reason === 'NotListed')
     throw new ServiceUnavailableError(
       `The backend doesn't know yet who owns the namespace ${name}, so it can't check your permissions. Try again in a moment. If this continues, ask an administrator to check the Setup page`,
     );
+}
+
+/** Requires read access for what only an environment supports. */
+export function requireEnvironment(
+  store: ClusterStore,
+  name: string,
+  operation?: string,
+): void {
+  assertNotConnected(store, name, operation);
+  requireNamespace(store, name, 'read');
 }
 
 /** Refuses what only an environment supports. App-config decides, so the namespace need not exist. */

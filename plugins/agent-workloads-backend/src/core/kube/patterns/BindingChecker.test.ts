@@ -30,10 +30,10 @@ it('asks once about a bound namespace, and about an unbound one until it is boun
   checker.check('b', 'low');
   checker.start();
   await wait(120);
-  expect(checker.unbound).toEqual(['b']);
+  expect(['a', 'b'].filter(name => checker.isUnbound(name))).toEqual(['b']);
   bound.add('b');
   await wait(120);
-  expect(checker.unbound).toEqual([]);
+  expect(checker.isUnbound('b')).toBe(false);
   expect(onChange.mock.calls).toEqual([['b'], ['b']]);
   expect(asked.filter(name => name === 'a')).toHaveLength(1);
   expect(asked.length).toBeLessThanOrEqual(12);

@@ -46,10 +46,6 @@ export class BindingChecker {
     });
   }
 
-  get unbound(): string[] {
-    return [...this.#unboundSince.keys()];
-  }
-
   /** False until a check has shown otherwise, so that a thousand checks don't delay the start. */
   isUnbound(namespace: string): boolean {
     return this.#unboundSince.has(namespace);

@@ -6,8 +6,6 @@ export interface PatternStatus {
   problem?: string;
   /** With or without the label of consent. */
   namespaces: readonly Namespace[];
-  /** The connected ones in which the backend has no RoleBinding. */
-  unbound: readonly string[];
   /** Those that would be environments without the pattern. */
   environments: readonly string[];
 }

@@ -98,10 +98,6 @@ export class PatternWatches {
     return this.#namespaces.list();
   }
 
-  get unbound(): readonly string[] {
-    return this.#bindings.unbound;
-  }
-
   findWatchProblem(): string | undefined {
     return [this, ...this.#required].find(each => each.problem)?.problem
       ?.message;

@@ -1,5 +1,5 @@
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
-import { DatabaseHistory } from '../../storage/history';
+import { DatabaseHistory } from '../../storage/history/DatabaseHistory';
 import { RequestStore } from '../../storage/RequestStore';
 import { readDatabaseMetrics } from './readDatabaseMetrics';
 

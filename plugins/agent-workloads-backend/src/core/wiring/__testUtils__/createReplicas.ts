@@ -14,7 +14,7 @@ import type { TestBackendOptions } from '../../../testUtils/createTestBackend';
 import { openTestDatabase } from '../../../testUtils/openTestDatabase';
 import { serveTestBackend } from '../../../testUtils/serveTestBackend';
 import { until } from '../../../testUtils/until';
-import { HmacSealer } from '../../config/integrity';
+import { HmacSealer } from '../../config/integrity/HmacSealer';
 import { canonicalJson } from '../../domain/digest';
 import type { PipelineVerdict } from '../../domain/rules/overruleWithTeamRules';
 import { toKubeTimestamp } from '../../domain/time';

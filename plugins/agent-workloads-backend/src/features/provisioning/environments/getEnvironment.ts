@@ -92,6 +92,9 @@ export async function getEnvironment(
   const mayChange = allowed.changeable.includes(ref);
   const reasons = listOutdatedReasons(context, ref.cluster, configMap);
   const content = summarizeContent(store, namespace);
+  const unknowns = store.resolve(namespace, ['workloads']).isListed
+    ? []
+    : ["The backend can't read its runs now, so some may be unfinished."];
   const form =
     mayChange &&
     provisioning &&
@@ -104,7 +107,12 @@ export async function getEnvironment(
     findRepository(config.provisioning, ref.cluster) !== undefined &&
     !(reasons.length > 0 && reasons.every(({ type }) => type === 'secret'));
   const needsReview = form
-    ? listReviewReasons({ ...form, pullRequest }, objects, reasons, content)
+    ? listReviewReasons(
+        { ...form, pullRequest },
+        objects,
+        reasons,
+        content,
+      ).concat(unknowns)
     : [];
   return {
     ...toEnvironmentView(store, configMap),
@@ -118,7 +126,7 @@ export async function getEnvironment(
         filesToDelete: describeFilesToDelete(config.provisioning, ref),
       }),
       content,
-      dataLoss: describeDataLoss(store, namespace, objects),
+      dataLoss: [...unknowns, ...describeDataLoss(store, namespace, objects)],
     }),
     ...(form && {
       form: {

@@ -3,13 +3,14 @@ import type { ClusterView } from '@agent-workloads/backstage-plugin-agent-worklo
 import { ButtonLink } from '../shared/components/ButtonLink';
 import { GapNotice } from '../shared/components/GapNotice';
 import { Notice } from '../shared/components/Notice';
+import { useClusters } from '../shared/hooks/useClusters';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 
 /** Lists clusters that the portal can't read completely or can't write to. */
-export const ClusterNotice = (props: { clusters: readonly ClusterView[] }) => (
+export const ClusterNotice = () => (
   <>
-    {props.clusters.map(cluster => (
+    {useClusters().data?.map(cluster => (
       <ClusterProblems key={cluster.name} cluster={cluster} />
     ))}
   </>

@@ -1,3 +1,0 @@
-export * from './HmacSealer';
-export * from './loadKey';
-export * from '../../domain/workload/seals/Sealer';

@@ -1,4 +1,0 @@
-export * from './ArgoServer';
-export * from './ArgoServerGateResolver';
-export * from './connectArgoServer';
-export * from './HydratedWorkflows';

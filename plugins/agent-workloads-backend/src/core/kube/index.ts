@@ -1,5 +1,0 @@
-export * from './ClusterStore';
-export * from './ClusterObjects';
-export * from './connectCluster';
-export * from './connectProvisioner';
-export * from './KubeGateResolver';
