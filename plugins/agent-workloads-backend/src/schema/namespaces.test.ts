@@ -115,7 +115,7 @@ describe.each(Object.keys(NAMESPACE_STATES) as StateName[])('%s', name => {
   };
   afterAll(discard);
 
-  for (const operation of NAMESPACED) {
+  NAMESPACED.forEach(operation => {
     const answer = NAMESPACE_RULES[operation.id]?.[name];
     const isShared = shared.includes(operation);
     // After a write, the portal must be built again.
@@ -140,7 +140,7 @@ describe.each(Object.keys(NAMESPACE_STATES) as StateName[])('%s', name => {
         response.status < 300 || operation.id === 'deleteEnvironment';
       expect(hasChanged && !mayChange).toBe(false);
     });
-  }
+  });
 });
 
 it.each<StateName>([

@@ -1,5 +1,5 @@
 import { registerMswTestHooks } from '@backstage/backend-test-utils';
-import { rest } from 'msw';
+import { rest, type RestHandler } from 'msw';
 import { setupServer } from 'msw/node';
 import { aContext, BASE, portal } from '../__testUtils__';
 import { createTestEnvironmentAction } from './testEnvironment';
@@ -8,8 +8,9 @@ const server = setupServer();
 registerMswTestHooks(server);
 const action = createTestEnvironmentAction(portal);
 
-async function runWith(status: number, body: object) {
+async function runWith(status: number, body: object, ...first: RestHandler[]) {
   server.use(
+    ...first,
     rest.get(`${BASE}/environments`, (_, res, ctx) => res(ctx.status(403))),
     rest.all(`${BASE}/environments/embedded/team-a/trial`, (_, res, ctx) =>
       res(ctx.status(status), ctx.json(body)),
@@ -40,6 +41,18 @@ describe('agent-workload:environment:test', () => {
       expect.stringMatching(/^- \*\*Failed: S3.\*\* It said # \\?!\\\[x/),
       '- Passed: Argo starts',
     ]);
+  });
+
+  it('waits until the backend has listed a new environment', async () => {
+    const error = { name: 'ServiceUnavailableError', message: 'Not yet' };
+    const first = rest.post(`${BASE}/environments/*`, (_, res, ctx) =>
+      res.once(
+        ctx.status(503),
+        ctx.json({ error, response: { statusCode: 503 } }),
+      ),
+    );
+    const trial = { state: 'Succeeded', checks: [], network: [] };
+    expect((await runWith(200, trial, first)).passed).toBe(true);
   });
 
   it('says why a trial was refused', async () => {

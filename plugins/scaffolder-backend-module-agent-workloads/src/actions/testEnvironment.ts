@@ -37,20 +37,18 @@ async function runTrial(
   ctx: Pick<ActionContext<{}>, 'getInitiatorCredentials' | 'signal' | 'logger'>,
   ref: EnvironmentRef,
 ): Promise<EnvironmentTrial> {
+  let failure = new Error(
+    `Backstage doesn't see the environment ${ref.namespace}. Check namespaceSelector or namespaces of the cluster in app-config, and that you may view it`,
+  );
   const start = async () =>
     backend.api
       .startEnvironmentTrial(ref, await getInitiatorOptions(backend, ctx))
       .catch(error => {
-        if (hasErrorName(error, 'NotFoundError')) return undefined;
-        if (hasErrorName(error, 'ServiceUnavailableError')) return undefined;
-        throw error;
+        if (hasErrorName(error, 'ServiceUnavailableError')) failure = error;
+        else if (!hasErrorName(error, 'NotFoundError')) throw error;
       });
-  if (
-    !(await poll(start, ctx, { seconds: DISCOVERY_SECONDS, backoff: BACKOFF }))
-  )
-    throw new Error(
-      `Backstage doesn't see the environment ${ref.namespace}. Check namespaceSelector or namespaces of the cluster in app-config, and that you may view it`,
-    );
+  const patience = { seconds: DISCOVERY_SECONDS, backoff: BACKOFF };
+  if (!(await poll(start, ctx, patience))) throw failure;
   ctx.logger.info('The trial run has started. It usually takes a minute.');
   const readEnded = async () => {
     const trial = await backend.api.getEnvironmentTrial(

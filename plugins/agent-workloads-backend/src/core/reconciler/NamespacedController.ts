@@ -41,10 +41,8 @@ export class NamespacedController {
   }
 
   isWaitingFor(namespace: string): boolean {
-    const { kind, isListed } = this.#store.resolve(
-      namespace,
-      this.#options.kinds,
-    );
+    const { kinds } = this.#options;
+    const { kind, isListed } = this.#store.resolve(namespace, kinds);
     return !isListed && kind !== 'unmanaged';
   }
 

@@ -54,7 +54,7 @@ export async function readSchedule(
   const cached = store.schedules.cache.get(ref);
   const known = cached ? toLiveSchedule(sealer, store, cached).resource : ref;
   requireNamespace(store, ref.namespace, 'write', {
-    isHidden: !readable.includes(known),
+    isHidden: () => !readable.includes(known),
     notFound: () => scheduleNotFoundError(ref),
   });
   const schedule = await store.schedules.read(ref);

@@ -81,7 +81,7 @@ export async function getSchedule(
   if (!cached)
     requireNamespace(store, ref.namespace, 'read', {
       kinds: [],
-      isHidden: !viewer.readable.includes(ref),
+      isHidden: () => !viewer.readable.includes(ref),
       notFound: () => scheduleNotFoundError(ref),
     });
   // A new one may not be in the cache yet.

@@ -7,15 +7,15 @@ import { findKnownConnection } from '../../kube/namespaces/getConnection';
 /** One mistake, such as a missing RoleBinding in a shared base, can affect all namespaces of a pattern. */
 const MAX_NAMED = 5;
 
-/** Leaves out the gaps in a pattern's namespaces that don't concern a request. */
-export function filterPatternGaps(
+/** Leaves out the gaps in connected namespaces that don't concern a request. */
+export function filterConnectedGaps(
   clusters: Clusters,
   gaps: readonly Gap[],
   isConcerned: (connection: Connection) => boolean,
 ): Gap[] {
   return gaps.filter(gap => {
     const connection = findKnownConnection(clusters, gap);
-    return !connection?.pattern || isConcerned(connection);
+    return !connection || isConcerned(connection);
   });
 }
 

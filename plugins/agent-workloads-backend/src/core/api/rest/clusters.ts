@@ -9,7 +9,6 @@ import {
   type EnvironmentView,
   type ListPipelinesQuery,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { findKnownConnection } from '../../kube/namespaces/getConnection';
 import { describeSharedServices } from '../inventory/describeSharedServices';
 import { listClusterViews } from '../inventory/listClusterViews';
 import { listSkippedRuns } from '../inventory/listSkippedRuns';
@@ -19,7 +18,7 @@ import {
 } from '../inventory/Environments';
 import { findInventoryGaps } from '../inventory/cacheGaps';
 import { isQueriedNamespace } from '../inventory/findPipelines';
-import { filterPatternGaps, summarizeGaps } from '../inventory/patternGaps';
+import { filterConnectedGaps, summarizeGaps } from '../inventory/patternGaps';
 import { listPipelines } from '../inventory/Pipelines';
 import { readPipelineContainers } from '../inventory/readPipelineContainers';
 import type { CoreServices } from '../../wiring/createCoreServices';
@@ -124,8 +123,10 @@ export function addClusterRoutes(
             ),
           ),
         mayCreate: !view.changeable.isDenied,
-        incomplete: findInventoryGaps(clusters, where, view.visible).filter(
-          gap => !findKnownConnection(clusters, gap),
+        incomplete: filterConnectedGaps(
+          clusters,
+          findInventoryGaps(clusters, where, view.visible),
+          () => false,
         ),
       };
     }),
@@ -153,10 +154,11 @@ export function addClusterRoutes(
         settings,
         launcher,
       });
-      const gaps = filterPatternGaps(
+      const gaps = filterConnectedGaps(
         clusters,
         findInventoryGaps(clusters, query, view.visible),
         connection =>
+          !connection.pattern ||
           isQueriedNamespace(query, connection.namespace, connection),
       );
       return {

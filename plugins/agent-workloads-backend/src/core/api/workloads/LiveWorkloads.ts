@@ -144,9 +144,8 @@ export class LiveWorkloads {
     const store = getClusterOrThrow(this.#clusters, ref.cluster);
     const owner = findKnownConnection(this.#clusters, ref)?.owner;
     requireNamespace(store, ref.namespace, 'write', {
-      isHidden: !readable.includes(
-        this.find(ref)?.resource ?? { ...ref, owner },
-      ),
+      isHidden: () =>
+        !readable.includes(this.find(ref)?.resource ?? { ...ref, owner }),
       notFound: () => createWorkloadNotFoundError(ref),
     });
     const workload = await store.readWorkload(ref);

@@ -7,7 +7,7 @@ import { computeStanding } from '../../domain/workload/standing';
 import type { RunResult } from '../../storage/history/History';
 import type { CallContext } from '../../wiring/createCoreServices';
 import { findWorkloadGaps } from '../inventory/cacheGaps';
-import { filterPatternGaps } from '../inventory/patternGaps';
+import { filterConnectedGaps } from '../inventory/patternGaps';
 import { buildArchiveQuery } from './buildArchiveQuery';
 import { type Caller, VIEW_PERMISSIONS } from './CallerResolver';
 import type { WorkloadSnapshot } from './WorkloadSnapshot';
@@ -55,10 +55,11 @@ export async function listPipelineActivity(
       ({ active, lastRuns }) => active.length + lastRuns.length > 0,
     ),
     restricted: caller.readable.filter !== undefined,
-    incomplete: filterPatternGaps(
+    incomplete: filterConnectedGaps(
       context.clusters,
       findWorkloadGaps(context.clusters, visible),
-      ({ cluster, namespace }) =>
+      ({ cluster, namespace, pattern }) =>
+        !pattern ||
         scopes.some(
           scope => scope.cluster === cluster && scope.namespace === namespace,
         ),

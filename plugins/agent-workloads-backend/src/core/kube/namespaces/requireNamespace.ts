@@ -33,7 +33,7 @@ interface Options {
   /** Refuses a namespace that the backend doesn't watch, with the error of a missing object. */
   notFound?: () => Error;
   /** True if the caller may not read the object. `notFound` then also hides that the backend has no access. */
-  isHidden?: boolean;
+  isHidden?: () => boolean;
 }
 
 const LOOKUP_KINDS = ['workloads', 'templates', 'environments'] as const;
@@ -54,8 +54,11 @@ export function requireNamespace(
     access === 'read'
       ? kinds.length === 0 && findAccessRefusal(store, name)
       : findWriteRefusal(store, name, operation);
-  if (refusal && !(isHidden && notFound && !store.writeProblem)) throw refusal;
-  if (notFound && (refusal || namespace.kind === 'unmanaged')) throw notFound();
+  const isMissing = refusal
+    ? !store.writeProblem && isHidden?.()
+    : namespace.kind === 'unmanaged';
+  if (notFound && isMissing) throw notFound();
+  if (refusal) throw refusal;
   return namespace;
 }
 
@@ -76,9 +79,8 @@ export function findWriteRefusal(
     operation &&
     namespace.kind === 'connected' &&
     describeReadOnly(namespace.connection, operation);
-  return readOnly
-    ? new ConflictError(readOnly)
-    : findAccessRefusal(store, name);
+  if (readOnly) return new ConflictError(readOnly);
+  return findAccessRefusal(store, name);
 }
 
 /** Why the API server would refuse any request in the namespace. */

@@ -71,8 +71,9 @@ export async function getEnvironment(
     changeable: agentWorkloadManifestApplyPermission,
     removable: agentWorkloadEnvironmentDeletePermission,
   });
-  const { kind, pattern } = store.resolve(ref.namespace, []);
-  if (!isAllowedIn(allowed.visible, ref) || kind === 'connected' || pattern)
+  const found = store.resolve(ref.namespace, ['workloads']);
+  const isEnvironment = found.kind !== 'connected' && !found.pattern;
+  if (!isAllowedIn(allowed.visible, ref) || !isEnvironment)
     throw environmentNotFoundError(ref);
 
   const { namespace } = ref;
@@ -92,7 +93,7 @@ export async function getEnvironment(
   const mayChange = allowed.changeable.includes(ref);
   const reasons = listOutdatedReasons(context, ref.cluster, configMap);
   const content = summarizeContent(store, namespace);
-  const unknowns = store.resolve(namespace, ['workloads']).isListed
+  const unknowns = found.isListed
     ? []
     : ["The backend can't read its runs now, so some may be unfinished."];
   const form =
