@@ -15,6 +15,7 @@ const ALWAYS: NamespaceRule = {
   'connected by a pattern': 'ok',
   'read-only': 'ok',
   'pattern, not listed yet': 'ok',
+  'pattern, watches forbidden': 'ok',
   'without its label': 'ok',
   'without its RoleBinding': 'ok',
   'being deleted': 'ok',
@@ -25,6 +26,7 @@ const LIST: NamespaceRule = {
   'environment, not listed yet': 'gap',
   'environment, forbidden': 'gap',
   'selector, not listed yet': 'gap',
+  'pattern, watches forbidden': 'gap',
   'pattern, not listed yet': 'gap',
   'without its RoleBinding': 'gap',
 };
@@ -39,6 +41,7 @@ const READ: NamespaceRule = {
   'selector, not listed yet': 503,
   unmanaged: 404,
   'pattern, not listed yet': 503,
+  'pattern, watches forbidden': 503,
   'without its label': 404,
   'without its RoleBinding': 503,
   'being deleted': 503,
@@ -47,6 +50,7 @@ const READ: NamespaceRule = {
 const WRITE: NamespaceRule = {
   ...READ,
   'environment, not listed yet': 'ok',
+  'pattern, watches forbidden': 'ok',
   'being deleted': 409,
 };
 const WRITE_TO_RUN: NamespaceRule = { ...WRITE, 'read-only': 409 };
@@ -69,6 +73,7 @@ const onlyEnvironments = (
   'connected by a pattern': refusal,
   'read-only': refusal,
   'pattern, not listed yet': refusal,
+  'pattern, watches forbidden': refusal,
   'without its label': refusal,
   'without its RoleBinding': refusal,
   'being deleted': refusal,
@@ -80,7 +85,11 @@ const PROVISION = onlyEnvironments(ALWAYS);
 /** How each operation answers a user with every permission, by the `operationId` in openapi.yaml. */
 export const NAMESPACE_RULES: Record<string, NamespaceRule> = {
   listClusters: LIST,
-  listEnvironments: { ...LIST, 'without its RoleBinding': 'ok' },
+  listEnvironments: {
+    ...LIST,
+    'pattern, watches forbidden': 'ok',
+    'without its RoleBinding': 'ok',
+  },
   listPipelines: LIST,
   listPipelineActivity: LIST,
   listEntityWorkloads: LIST,
@@ -88,6 +97,7 @@ export const NAMESPACE_RULES: Record<string, NamespaceRule> = {
   listCronWorkflows: {
     ...ALWAYS,
     'pattern, not listed yet': 'gap',
+    'pattern, watches forbidden': 'gap',
     'without its RoleBinding': 'gap',
   },
   listGatePreviews: ALWAYS,
@@ -122,7 +132,11 @@ export const NAMESPACE_RULES: Record<string, NamespaceRule> = {
   getWorkload: ALWAYS,
   deleteWorkload: WRITE,
   previewRunAgain: WRITE_TO_RUN,
-  runAgain: { ...WRITE_TO_RUN, 'environment, not listed yet': 503 },
+  runAgain: {
+    ...WRITE_TO_RUN,
+    'environment, not listed yet': 503,
+    'pattern, watches forbidden': 503,
+  },
   previewRetry: WRITE_TO_RUN,
   retryRun: WRITE_TO_RUN,
   stopRun: WRITE_TO_RUN,
@@ -141,7 +155,11 @@ export const NAMESPACE_RULES: Record<string, NamespaceRule> = {
     ...onlyEnvironments(ALWAYS, 404),
     'pattern, not listed yet': 503,
   },
-  readLog: { ...READ, 'being deleted': 409 },
+  readLog: {
+    ...READ,
+    'pattern, watches forbidden': 'ok',
+    'being deleted': 409,
+  },
 
   getGate: ATTEMPT,
   getAttestation: ATTEMPT,

@@ -54,6 +54,11 @@ export const NAMESPACE_STATES = {
       store.patternsSynced = false;
     },
   },
+  'pattern, watches forbidden': {
+    connection: BY_PATTERN,
+    enter: store =>
+      setProblem(store, { reason: 'Forbidden', message: 'forbidden' }),
+  },
   'without its label': { connection: BY_PATTERN, enter: leave },
   'without its RoleBinding': { connection: BY_PATTERN, enter: unbind },
   'being deleted': {

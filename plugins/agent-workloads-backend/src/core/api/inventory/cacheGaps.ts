@@ -63,6 +63,7 @@ export function findGapProblem(
   return problem?.reason === 'Terminating' ? undefined : problem;
 }
 
+/** Why a list lacks a namespace. The cache of ClusterWorkflowTemplates is shared, so it has its own message. */
 function describeGap(
   store: ClusterStore,
   namespace: string,

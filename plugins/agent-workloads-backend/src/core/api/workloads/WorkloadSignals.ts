@@ -66,9 +66,8 @@ export class WorkloadSignals {
       return [
         // The initial list of a namespace is not a change.
         workloads.onChange(workload => {
-          if (
-            store.resolve(workload.metadata.namespace, ['workloads']).isListed
-          )
+          const { namespace } = workload.metadata;
+          if (store.resolve(namespace, ['workloads']).isListed)
             notify(workload);
         }),
         onExternalRunChange(store, notify),

@@ -10,12 +10,9 @@ export function explainLastState(
   record: AttemptRecord,
 ): string | undefined {
   if (record.ended) return undefined;
-  const {
-    kind = 'unmanaged',
-    isListed,
-    isTerminating,
-  } = clusters.get(record.cluster)?.resolve(record.namespace, ['workloads']) ??
-  {};
+  const store = clusters.get(record.cluster);
+  const found = store?.resolve(record.namespace, ['workloads']);
+  const { kind = 'unmanaged', isListed, isTerminating } = found ?? {};
   if (isListed) return undefined;
   if (isTerminating) return `The namespace is being deleted, ${LAST_STATE}`;
   if (kind !== 'unmanaged')

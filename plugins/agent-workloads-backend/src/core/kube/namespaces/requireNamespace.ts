@@ -88,9 +88,10 @@ function findAccessRefusal(
   store: ClusterStore,
   name: string,
 ): Error | undefined {
-  const { reason } = store.resolve(name, ['workloads']).problem ?? {};
-  if (reason === 'Terminating') return createTerminatingError(name);
-  if (reason !== 'Unbound' && reason !== 'Forbidden') return undefined;
+  const { pattern, problem } = store.resolve(name, ['workloads']);
+  if (problem?.reason === 'Terminating') return createTerminatingError(name);
+  // A pattern's watches have a role of their own, so their refusal says nothing about the namespace.
+  if (problem?.reason !== (pattern ? 'Unbound' : 'Forbidden')) return undefined;
   return new ServiceUnavailableError(
     `The backend has no access to the namespace ${name}. Ask an administrator to check the Setup page`,
   );
