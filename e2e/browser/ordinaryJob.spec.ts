@@ -22,6 +22,19 @@ async function expectResult(page: Page, env: string) {
   ).toHaveAttribute('href', `https://reports.example.com/${env}/sales/2026-12`);
 }
 
+/** Other tests launch this job at the same time, and a gate then asks whether to continue the older run. */
+async function approve(page: Page): Promise<void> {
+  const button = page.getByRole('button', APPROVE);
+  const anyway = page.getByRole('checkbox', { name: /older run anyway/ });
+  const briefly = { timeout: 3_000 };
+  await expect(button).toBeVisible();
+  await expect(async () => {
+    if (await anyway.isVisible()) await anyway.check(briefly);
+    if (await button.isVisible()) await button.click(briefly);
+    await expect(button).toBeHidden(briefly);
+  }).toPass({ timeout: 60_000 });
+}
+
 test('a job is approved before it starts, and retried from its failed step', async ({
   adam,
   rita,
@@ -41,7 +54,7 @@ test('a job is approved before it starts, and retried from its failed step', asy
   const gate = adam.getByRole('region', { name: 'Start gate' });
   await expect(gate).toContainText('Nothing has run yet');
   await expect(gate).toContainText('production');
-  await adam.getByRole('button', APPROVE).click();
+  await approve(adam);
 
   const failure = rita.getByRole('region', { name: 'publish failed' });
   await expect(failure.getByText(ERROR)).toBeInViewport({ ratio: 1 });
@@ -68,7 +81,7 @@ test('a job is approved before it starts, and retried from its failed step', asy
   await expect(
     gate.getByRole('group', { name: 'After Approve' }).getByRole('listitem'),
   ).toHaveText([/^publish/]);
-  await adam.getByRole('button', APPROVE).click();
+  await approve(adam);
   await expectResult(rita, 'production');
 
   await openTab(rita, 'Artifacts');
