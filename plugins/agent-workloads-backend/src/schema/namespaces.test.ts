@@ -169,6 +169,20 @@ it.each<StateName>([
   );
 });
 
+it.each<[StateName, boolean]>([
+  ['environment', false],
+  ['environment, not listed yet', true],
+  ['environment, forbidden', true],
+])(
+  'warns before a removal only if the runs are unknown: %s',
+  async (name, isWarned) => {
+    const portal = await start(NAMESPACE_STATES[name], []);
+    const { dataLoss } = await portal.call('getEnvironment');
+    await portal.stop();
+    expect(dataLoss.join().includes('some may be unfinished')).toBe(isWarned);
+  },
+);
+
 it.each<[StateName, RegExp]>([
   ['environment, not listed yet', /hasn't read this namespace yet/],
   ['pattern, not listed yet', /hasn't read this namespace yet/],
