@@ -4841,6 +4841,161 @@ export const spec = {
         }
       }
     },
+    "/jobs": {
+      "get": {
+        "operationId": "listJobs",
+        "tags": [
+          "Schedules"
+        ],
+        "summary": "List scheduled jobs",
+        "description": "Returns the schedules and CronWorkflows that the caller may read, each with its state. Those that start no runs come first, then those that are stuck or failing. Each group is sorted by name.",
+        "parameters": [
+          {
+            "name": "pipeline",
+            "in": "query",
+            "allowReserved": true,
+            "description": "Returns only results for the pipeline with this name.",
+            "schema": {
+              "type": "string",
+              "maxLength": 253
+            }
+          },
+          {
+            "name": "cluster",
+            "in": "query",
+            "allowReserved": true,
+            "description": "Returns only results from the cluster with this name.",
+            "schema": {
+              "type": "string",
+              "maxLength": 63
+            }
+          },
+          {
+            "name": "namespace",
+            "in": "query",
+            "allowReserved": true,
+            "description": "Returns only results from this Kubernetes namespace.",
+            "schema": {
+              "type": "string",
+              "maxLength": 63
+            }
+          },
+          {
+            "name": "q",
+            "in": "query",
+            "allowReserved": true,
+            "description": "Returns only results whose name, title, namespace or pipeline contains this text.",
+            "schema": {
+              "type": "string",
+              "maxLength": 200
+            }
+          },
+          {
+            "name": "cursor",
+            "in": "query",
+            "allowReserved": true,
+            "description": "The `nextCursor` of the previous page. Omit it to get the first page.",
+            "schema": {
+              "type": "string",
+              "maxLength": 1024
+            }
+          },
+          {
+            "name": "limit",
+            "in": "query",
+            "allowReserved": true,
+            "description": "The maximum number of items on a page.",
+            "schema": {
+              "type": "integer",
+              "minimum": 1,
+              "maximum": 100,
+              "default": 25
+            }
+          }
+        ],
+        "responses": {
+          "200": {
+            "description": "One page of the jobs that the caller may read.",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/JobPage"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
+    "/jobs/{cluster}/{namespace}/{kind}/{name}": {
+      "parameters": [
+        {
+          "name": "cluster",
+          "in": "path",
+          "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "namespace",
+          "in": "path",
+          "required": true,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "kind",
+          "in": "path",
+          "required": true,
+          "description": "What starts the job's runs.",
+          "schema": {
+            "$ref": "#/components/schemas/JobKind"
+          }
+        },
+        {
+          "name": "name",
+          "in": "path",
+          "required": true,
+          "description": "The name of the CronWorkflow or schedule, or the pipeline name of a template's runs.",
+          "schema": {
+            "type": "string",
+            "maxLength": 253
+          }
+        }
+      ],
+      "get": {
+        "operationId": "getJob",
+        "tags": [
+          "Schedules"
+        ],
+        "summary": "Get a job",
+        "description": "Returns a job with its state. Templates are jobs only in connected namespaces with `showAllRuns`.",
+        "responses": {
+          "200": {
+            "description": "The job, with its state and next times.",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/Job"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
     "/cron-workflows": {
       "get": {
         "operationId": "listCronWorkflows",
@@ -4848,7 +5003,7 @@ export const spec = {
           "Schedules"
         ],
         "summary": "List CronWorkflows",
-        "description": "Returns the Argo CronWorkflows of connected namespaces with `showAllRuns`, if the caller may read their runs. Those that can't start runs come first, then those whose last run failed and is still in the cluster. Each group is sorted by name.",
+        "description": "Returns the Argo CronWorkflows of connected namespaces with `showAllRuns`, if the caller may read their runs. They have the order of `listJobs`.",
         "parameters": [
           {
             "name": "pipeline",
@@ -14043,6 +14198,214 @@ export const spec = {
           }
         }
       },
+      "JobKind": {
+        "type": "string",
+        "description": "What starts a job's runs. A `Template` has the runs of a pipeline that no CronWorkflow or schedule started.",
+        "enum": [
+          "CronWorkflow",
+          "Schedule",
+          "Template"
+        ]
+      },
+      "JobState": {
+        "type": "string",
+        "description": "Whether a job works. Its owner is notified of the first four.\n- `CannotStart`: its definition or Argo prevents its runs.\n- `Overdue`: scheduled times have passed without a run.\n- `Stuck`: a run takes far longer than usual.\n- `Failing`: its last run failed, or has been blocked for 15 minutes.\n- `Suspended`: somebody paused it.\n- `Stopped`: its `stopStrategy` has applied.\n- `NotChecked`: the backend can't tell, or doesn't record its runs.\n- `NoResult`: no run is known to have succeeded or failed.\n- `Healthy`: its last run succeeded, and none of the above applies.\n",
+        "enum": [
+          "CannotStart",
+          "Overdue",
+          "Stuck",
+          "Failing",
+          "Suspended",
+          "Stopped",
+          "NotChecked",
+          "NoResult",
+          "Healthy"
+        ]
+      },
+      "Job": {
+        "type": "object",
+        "description": "A CronWorkflow, a schedule or a template, and whether it works.",
+        "required": [
+          "cluster",
+          "namespace",
+          "kind",
+          "name",
+          "pipeline",
+          "state",
+          "schedules",
+          "running",
+          "lastRuns"
+        ],
+        "properties": {
+          "cluster": {
+            "type": "string",
+            "description": "The cluster that the job is in, by its name in app-config."
+          },
+          "namespace": {
+            "type": "string",
+            "description": "The Kubernetes namespace that the job is in."
+          },
+          "kind": {
+            "$ref": "#/components/schemas/JobKind"
+          },
+          "name": {
+            "type": "string",
+            "description": "The name of the CronWorkflow, schedule or template."
+          },
+          "title": {
+            "type": "string",
+            "description": "The objective of a schedule's workloads, truncated to 200 characters."
+          },
+          "owner": {
+            "type": "string",
+            "description": "The entity ref of the job's owner."
+          },
+          "pipeline": {
+            "type": "object",
+            "description": "The pipeline under which its runs are listed.",
+            "required": [
+              "name",
+              "kind"
+            ],
+            "properties": {
+              "name": {
+                "type": "string",
+                "description": "The name of its template. If it has its own steps, the job's name."
+              },
+              "kind": {
+                "type": "string",
+                "enum": [
+                  "WorkflowTemplate",
+                  "ClusterWorkflowTemplate"
+                ],
+                "description": "Whether the pipeline is a namespaced or a cluster-wide Argo template."
+              },
+              "title": {
+                "type": "string",
+                "description": "The pipeline's display name, if it has one."
+              }
+            }
+          },
+          "state": {
+            "$ref": "#/components/schemas/JobState"
+          },
+          "message": {
+            "type": "string",
+            "description": "Why it has a problem or isn't checked, as text for display. Argo's own error is masked, and needs `agentworkload.artifact.read`."
+          },
+          "run": {
+            "type": "string",
+            "description": "The name of the workload that `message` is about."
+          },
+          "schedules": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "The cron expressions at whose times it starts a run. Empty for a template."
+          },
+          "timeZone": {
+            "type": "string",
+            "description": "The time zone of `schedules`. If a CronWorkflow has none, Argo uses that of its controller, and `nextRuns` assumes UTC."
+          },
+          "isConditional": {
+            "type": "boolean",
+            "description": "True if it has a `when` expression, so Argo may skip any of `nextRuns`."
+          },
+          "isExcluded": {
+            "type": "boolean",
+            "description": "True if the connected namespace's `excludedRuns` matches it, so only its runs that reach a gate are recorded."
+          },
+          "nextRuns": {
+            "type": "array",
+            "items": {
+              "type": "string",
+              "format": "date-time"
+            },
+            "description": "The next scheduled time, or up to five for a single job. Empty while it is suspended or stopped. Absent if the backend can't tell, as with `@every` or an invalid expression."
+          },
+          "running": {
+            "type": "integer",
+            "description": "The number of its runs that haven't ended."
+          },
+          "lastRuns": {
+            "type": "array",
+            "description": "Up to five finished runs, most recently started first.",
+            "items": {
+              "type": "object",
+              "required": [
+                "name",
+                "uid",
+                "state",
+                "createdAt"
+              ],
+              "properties": {
+                "name": {
+                  "type": "string",
+                  "description": "The name of the run's workload."
+                },
+                "uid": {
+                  "type": "string",
+                  "description": "The Kubernetes UID of the run's workload."
+                },
+                "state": {
+                  "$ref": "#/components/schemas/WorkloadState"
+                },
+                "standing": {
+                  "$ref": "#/components/schemas/Standing"
+                },
+                "createdAt": {
+                  "type": "string",
+                  "format": "date-time",
+                  "description": "When the run was created."
+                },
+                "beganAt": {
+                  "type": "string",
+                  "format": "date-time",
+                  "description": "When its latest attempt began."
+                }
+              }
+            }
+          }
+        }
+      },
+      "JobPage": {
+        "type": "object",
+        "description": "One page of the list of scheduled jobs.",
+        "required": [
+          "items",
+          "total",
+          "problemCount"
+        ],
+        "properties": {
+          "items": {
+            "type": "array",
+            "description": "The jobs on this page.",
+            "items": {
+              "$ref": "#/components/schemas/Job"
+            }
+          },
+          "incomplete": {
+            "type": "array",
+            "description": "The clusters and namespaces whose schedules or CronWorkflows the backend can't read.",
+            "items": {
+              "$ref": "#/components/schemas/Gap"
+            }
+          },
+          "nextCursor": {
+            "type": "string",
+            "description": "Pass this value as `cursor` to get the next page. Absent on the last page."
+          },
+          "total": {
+            "type": "integer",
+            "description": "The number of jobs that match the query, across all pages."
+          },
+          "problemCount": {
+            "type": "integer",
+            "description": "How many of the matching jobs are `CannotStart`, `Overdue`, `Stuck` or `Failing`, across all pages."
+          }
+        }
+      },
       "CronWorkflow": {
         "type": "object",
         "description": "An Argo CronWorkflow in a connected namespace with `showAllRuns`. Backstage only reads it.",
@@ -14202,7 +14565,7 @@ export const spec = {
           },
           "problem": {
             "type": "string",
-            "description": "Why it can't start runs. Argo's own error can quote values, so it is masked, and replaced by a general sentence for callers without `agentworkload.artifact.read`."
+            "description": "Why it can't start runs, or is overdue. Argo's own error can quote values, so it is masked, and replaced by a general sentence for callers without `agentworkload.artifact.read`."
           },
           "parameters": {
             "type": "array",

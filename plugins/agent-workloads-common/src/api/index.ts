@@ -356,6 +356,16 @@ export type CronWorkflowPage = Schemas['CronWorkflowPage'];
 export type ListCronWorkflowsQuery = NonNullable<
   operations['listCronWorkflows']['parameters']['query']
 >;
+/** A CronWorkflow, a schedule or a template, and whether it works. @public */
+export type JobView = Schemas['Job'];
+/** Identifies a job. @public */
+export type JobRef = operations['getJob']['parameters']['path'];
+/** One page of the list of scheduled jobs. @public */
+export type JobPage = Schemas['JobPage'];
+/** Filters and page of the list of scheduled jobs. @public */
+export type ListJobsQuery = NonNullable<
+  operations['listJobs']['parameters']['query']
+>;
 /** A schedule that launches workloads. @public */
 export type ScheduleView = Schemas['Schedule'];
 /** One page of the list of schedules. @public */

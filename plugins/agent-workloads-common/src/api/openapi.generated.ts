@@ -1468,6 +1468,55 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/jobs": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List scheduled jobs
+         * @description Returns the schedules and CronWorkflows that the caller may read, each with its state. Those that start no runs come first, then those that are stuck or failing. Each group is sorted by name.
+         */
+        get: operations["listJobs"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/jobs/{cluster}/{namespace}/{kind}/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description What starts the job's runs. */
+                kind: components["schemas"]["JobKind"];
+                /** @description The name of the CronWorkflow or schedule, or the pipeline name of a template's runs. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        /**
+         * Get a job
+         * @description Returns a job with its state. Templates are jobs only in connected namespaces with `showAllRuns`.
+         */
+        get: operations["getJob"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/cron-workflows": {
         parameters: {
             query?: never;
@@ -1477,7 +1526,7 @@ export interface paths {
         };
         /**
          * List CronWorkflows
-         * @description Returns the Argo CronWorkflows of connected namespaces with `showAllRuns`, if the caller may read their runs. Those that can't start runs come first, then those whose last run failed and is still in the cluster. Each group is sorted by name.
+         * @description Returns the Argo CronWorkflows of connected namespaces with `showAllRuns`, if the caller may read their runs. They have the order of `listJobs`.
          */
         get: operations["listCronWorkflows"];
         put?: never;
@@ -4961,6 +5010,100 @@ export interface components {
             /** @description How many of the matching CronWorkflows are `Active` and have a `problem`, across all pages. */
             problemCount: number;
         };
+        /**
+         * @description What starts a job's runs. A `Template` has the runs of a pipeline that no CronWorkflow or schedule started.
+         * @enum {string}
+         */
+        JobKind: "CronWorkflow" | "Schedule" | "Template";
+        /**
+         * @description Whether a job works. Its owner is notified of the first four.
+         *     - `CannotStart`: its definition or Argo prevents its runs.
+         *     - `Overdue`: scheduled times have passed without a run.
+         *     - `Stuck`: a run takes far longer than usual.
+         *     - `Failing`: its last run failed, or has been blocked for 15 minutes.
+         *     - `Suspended`: somebody paused it.
+         *     - `Stopped`: its `stopStrategy` has applied.
+         *     - `NotChecked`: the backend can't tell, or doesn't record its runs.
+         *     - `NoResult`: no run is known to have succeeded or failed.
+         *     - `Healthy`: its last run succeeded, and none of the above applies.
+         * @enum {string}
+         */
+        JobState: "CannotStart" | "Overdue" | "Stuck" | "Failing" | "Suspended" | "Stopped" | "NotChecked" | "NoResult" | "Healthy";
+        /** @description A CronWorkflow, a schedule or a template, and whether it works. */
+        Job: {
+            /** @description The cluster that the job is in, by its name in app-config. */
+            cluster: string;
+            /** @description The Kubernetes namespace that the job is in. */
+            namespace: string;
+            kind: components["schemas"]["JobKind"];
+            /** @description The name of the CronWorkflow, schedule or template. */
+            name: string;
+            /** @description The objective of a schedule's workloads, truncated to 200 characters. */
+            title?: string;
+            /** @description The entity ref of the job's owner. */
+            owner?: string;
+            /** @description The pipeline under which its runs are listed. */
+            pipeline: {
+                /** @description The name of its template. If it has its own steps, the job's name. */
+                name: string;
+                /**
+                 * @description Whether the pipeline is a namespaced or a cluster-wide Argo template.
+                 * @enum {string}
+                 */
+                kind: "WorkflowTemplate" | "ClusterWorkflowTemplate";
+                /** @description The pipeline's display name, if it has one. */
+                title?: string;
+            };
+            state: components["schemas"]["JobState"];
+            /** @description Why it has a problem or isn't checked, as text for display. Argo's own error is masked, and needs `agentworkload.artifact.read`. */
+            message?: string;
+            /** @description The name of the workload that `message` is about. */
+            run?: string;
+            /** @description The cron expressions at whose times it starts a run. Empty for a template. */
+            schedules: string[];
+            /** @description The time zone of `schedules`. If a CronWorkflow has none, Argo uses that of its controller, and `nextRuns` assumes UTC. */
+            timeZone?: string;
+            /** @description True if it has a `when` expression, so Argo may skip any of `nextRuns`. */
+            isConditional?: boolean;
+            /** @description True if the connected namespace's `excludedRuns` matches it, so only its runs that reach a gate are recorded. */
+            isExcluded?: boolean;
+            /** @description The next scheduled time, or up to five for a single job. Empty while it is suspended or stopped. Absent if the backend can't tell, as with `@every` or an invalid expression. */
+            nextRuns?: string[];
+            /** @description The number of its runs that haven't ended. */
+            running: number;
+            /** @description Up to five finished runs, most recently started first. */
+            lastRuns: {
+                /** @description The name of the run's workload. */
+                name: string;
+                /** @description The Kubernetes UID of the run's workload. */
+                uid: string;
+                state: components["schemas"]["WorkloadState"];
+                standing?: components["schemas"]["Standing"];
+                /**
+                 * Format: date-time
+                 * @description When the run was created.
+                 */
+                createdAt: string;
+                /**
+                 * Format: date-time
+                 * @description When its latest attempt began.
+                 */
+                beganAt?: string;
+            }[];
+        };
+        /** @description One page of the list of scheduled jobs. */
+        JobPage: {
+            /** @description The jobs on this page. */
+            items: components["schemas"]["Job"][];
+            /** @description The clusters and namespaces whose schedules or CronWorkflows the backend can't read. */
+            incomplete?: components["schemas"]["Gap"][];
+            /** @description Pass this value as `cursor` to get the next page. Absent on the last page. */
+            nextCursor?: string;
+            /** @description The number of jobs that match the query, across all pages. */
+            total: number;
+            /** @description How many of the matching jobs are `CannotStart`, `Overdue`, `Stuck` or `Failing`, across all pages. */
+            problemCount: number;
+        };
         /** @description An Argo CronWorkflow in a connected namespace with `showAllRuns`. Backstage only reads it. */
         CronWorkflow: {
             /** @description The cluster that the CronWorkflow is in, by its name in app-config. */
@@ -5031,7 +5174,7 @@ export interface components {
             }[];
             /** @description True if the connected namespace's `excludedRuns` matches it, so only its runs that reach a gate are recorded. */
             isExcluded?: boolean;
-            /** @description Why it can't start runs. Argo's own error can quote values, so it is masked, and replaced by a general sentence for callers without `agentworkload.artifact.read`. */
+            /** @description Why it can't start runs, or is overdue. Argo's own error can quote values, so it is masked, and replaced by a general sentence for callers without `agentworkload.artifact.read`. */
             problem?: string;
             /** @description The values that its runs get, with the template's defaults, and with secrets masked. Requires `agentworkload.artifact.read`. Omitted in lists. */
             parameters?: components["schemas"]["Parameter"][];
@@ -7800,6 +7943,70 @@ export interface operations {
                      *     }
                      */
                     "application/json": components["schemas"]["Approval"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    listJobs: {
+        parameters: {
+            query?: {
+                /** @description Returns only results for the pipeline with this name. */
+                pipeline?: string;
+                /** @description Returns only results from the cluster with this name. */
+                cluster?: string;
+                /** @description Returns only results from this Kubernetes namespace. */
+                namespace?: string;
+                /** @description Returns only results whose name, title, namespace or pipeline contains this text. */
+                q?: string;
+                /** @description The `nextCursor` of the previous page. Omit it to get the first page. */
+                cursor?: string;
+                /** @description The maximum number of items on a page. */
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description One page of the jobs that the caller may read. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["JobPage"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    getJob: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description What starts the job's runs. */
+                kind: components["schemas"]["JobKind"];
+                /** @description The name of the CronWorkflow or schedule, or the pipeline name of a template's runs. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The job, with its state and next times. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Job"];
                 };
             };
             default: components["responses"]["Error"];

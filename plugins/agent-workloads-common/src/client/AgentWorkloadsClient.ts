@@ -67,7 +67,11 @@ import type {
   ScheduleChange,
   CronWorkflowPage,
   CronWorkflowView,
+  JobPage,
+  JobRef,
+  JobView,
   ListCronWorkflowsQuery,
+  ListJobsQuery,
   SchedulePage,
   ScheduleRequest,
   ScheduleView,
@@ -885,6 +889,17 @@ export class AgentWorkloadsClient {
     options?: RequestOptions,
   ): Promise<ScheduleView> {
     const route = '/schedules/{cluster}/{namespace}/{name}';
+    return this.#json('get', route, { path }, options);
+  }
+
+  /** Returns one page of the schedules and CronWorkflows, with their states. */
+  listJobs(query: ListJobsQuery, options?: RequestOptions): Promise<JobPage> {
+    return this.#json('get', '/jobs', { query }, options);
+  }
+
+  /** Returns one job, with its state. */
+  getJob(path: JobRef, options?: RequestOptions): Promise<JobView> {
+    const route = '/jobs/{cluster}/{namespace}/{kind}/{name}';
     return this.#json('get', route, { path }, options);
   }
 
