@@ -13,10 +13,10 @@ const CORE_LAYERS =
 const DOMAIN = `${CORE}/domain`;
 // The folders of the domain. Each may import those before it, and the files beside them.
 const DOMAIN_LAYERS =
-  'argo contract pipeline run actions rules gate workload'.split(' ');
+  'argo contract pipeline run actions rules gate workload job'.split(' ');
 // The features. Each may import the index.ts of those before it.
 const FEATURE_ORDER =
-  'cost pullRequests batches notifications schedules requests budgets policies provisioning network cleanup setup attestation logs mcp emergencyStop externalRuns insights retry cronWorkflows'.split(
+  'cost pullRequests batches notifications schedules requests budgets policies provisioning network cleanup setup attestation logs mcp emergencyStop externalRuns insights retry jobs'.split(
     ' ',
   );
 // A feature that isn't listed could import any other.

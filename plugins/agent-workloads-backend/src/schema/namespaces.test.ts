@@ -68,7 +68,8 @@ async function prepare(
   { id }: Operation,
   { connection }: NamespaceState,
 ): Promise<Call> {
-  if (id.includes('CronWorkflow')) return { path: { name: 'backup' } };
+  if (/CronWorkflow|Job/.test(id))
+    return { path: { kind: 'CronWorkflow', name: 'backup' } };
   if (connection && id in REFUSED_BODIES)
     return { path: { name: 'refunds' }, body: REFUSED_BODIES[id] };
   const { request = {} } = ACCESS_RULES[id] ?? {};

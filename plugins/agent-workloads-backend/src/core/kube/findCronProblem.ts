@@ -1,33 +1,68 @@
 import {
   type CronWorkflow,
   findSubmissionError,
+  isCronEnabled,
+  readCronSchedules,
 } from '../domain/argo/cronWorkflow';
-import {
-  findBlockingRun,
-  findUnscheduledReason,
-} from '../domain/argo/missedCronTimes';
 import { findMissingTemplate } from '../domain/argo/templates/findMissingTemplate';
+import { findStartProblem } from '../domain/job/findStartProblem';
+import {
+  EMPTY_RECORD,
+  type JobHealth,
+  type JobRecord,
+  type JobTiming,
+} from '../domain/job/Job';
+import { findLatestMs } from '../domain/time';
 import type { ClusterStore } from './ClusterStore';
 
-export interface CronProblem {
-  message: string;
-  /** Argo's text can quote values. */
-  isFromArgo: boolean;
+/** Why a CronWorkflow starts no runs. Unlike its state, this also says what will keep a suspended one from starting. */
+export function findCronProblem(
+  store: ClusterStore,
+  cron: CronWorkflow,
+  now: Date,
+  record: JobRecord = EMPTY_RECORD,
+): Pick<JobHealth, 'message' | 'isFromArgo'> {
+  return findStartProblem(readCronTiming(store, cron), record, now);
+}
+
+/** Argo's minimal CRDs accept any type in each field. */
+export function readCronTiming(
+  store: ClusterStore,
+  cron: CronWorkflow,
+): JobTiming {
+  const { metadata, spec, status } = cron;
+  const { refusal, ...times } = readCronSchedules(cron);
+  const lastScheduledAt = status?.lastScheduledTime ?? undefined;
+  return {
+    ...times,
+    ...(!isCronEnabled(cron) && {
+      pausedState: status?.phase === 'Stopped' ? 'Stopped' : 'Suspended',
+    }),
+    refusal: findRefusal(store, cron, refusal),
+    isConditional: Boolean(spec?.when),
+    handledAtMs: findLatestMs([metadata.creationTimestamp, lastScheduledAt]),
+    lastScheduledAt,
+    // Argo writes the status at every scheduled time, which raises the generation.
+    isUntouched: metadata.generation === 1 && !lastScheduledAt,
+    ...(spec?.concurrencyPolicy === 'Forbid' && {
+      forbid: { blockingRun: findActiveRun(store, cron) },
+    }),
+    advice:
+      spec?.schedule && !spec.schedules
+        ? "Argo 4 ignores spec.schedule, so use spec.schedules. Otherwise, check Argo's controller"
+        : "Check it with argo cron lint, and check that Argo's controller runs and serves this namespace",
+  };
 }
 
 /**
- * Why a CronWorkflow can't start runs. Argo stores an error only at a scheduled time, and never for a CronWorkflow that was
- * invalid when its controller first saw it. So the backend looks for the templates itself.
+ * Argo stores an error only at a scheduled time, and never for a CronWorkflow that was invalid when its controller first
+ * saw it. So the backend checks the schedules and looks for the templates itself.
  */
-export function findCronProblem(
-  {
-    templates,
-    connectedClusterTemplates: shared,
-    externalWorkflows,
-  }: ClusterStore,
+function findRefusal(
+  { templates, connectedClusterTemplates: shared }: ClusterStore,
   cron: CronWorkflow,
-  now: Date,
-): CronProblem | undefined {
+  scheduleRefusal: string | undefined,
+): JobTiming['refusal'] {
   const { namespace } = cron.metadata;
   const missing = findMissingTemplate(
     cron.spec?.workflowSpec,
@@ -42,20 +77,25 @@ export function findCronProblem(
     },
   );
   if (missing)
-    return {
-      message: `The ${missing.kind} ${missing.name} doesn't exist`,
-      isFromArgo: false,
-    };
-  const error = findSubmissionError(cron);
-  if (error !== undefined) return { message: error, isFromArgo: true };
+    return { message: `The ${missing.kind} ${missing.name} doesn't exist` };
+  if (scheduleRefusal) return { message: scheduleRefusal };
+  const message = findSubmissionError(cron);
+  return message === undefined ? undefined : { message, isFromArgo: true };
+}
+
+function findActiveRun(
+  { externalWorkflows }: ClusterStore,
+  { metadata: { namespace }, status }: CronWorkflow,
+): { name: string; startedAt: string } | undefined {
   // While the watch fails, a run that has ended still looks active.
-  const getWorkflow = (name: string) =>
-    externalWorkflows.getNamespaceProblem(namespace)
-      ? undefined
-      : externalWorkflows.get({ namespace, name });
-  const blocking = findBlockingRun(cron, getWorkflow, now);
-  const message = blocking
-    ? `It has skipped at least two scheduled times, because its run ${blocking} is still active`
-    : findUnscheduledReason(cron, now);
-  return message === undefined ? undefined : { message, isFromArgo: false };
+  if (externalWorkflows.getNamespaceProblem(namespace)) return undefined;
+  const active = Array.isArray(status?.active) ? status.active : [];
+  const [run] = active.flatMap(ref => {
+    const workflow = externalWorkflows.get({ namespace, name: ref?.name });
+    if (!workflow || workflow.metadata.uid !== ref.uid) return [];
+    const { finishedAt, startedAt = workflow.metadata.creationTimestamp } =
+      workflow.status ?? {};
+    return finishedAt ? [] : { name: ref.name, startedAt };
+  });
+  return run;
 }

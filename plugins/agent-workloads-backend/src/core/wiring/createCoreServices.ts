@@ -42,6 +42,7 @@ import { ScaffolderTemplates } from '../execution/ScaffolderTemplates';
 import { AutoApprovalStore } from '../storage/AutoApprovalStore';
 import { GateEvaluationStore } from '../policy/GateEvaluationStore';
 import { DatabaseHistory } from '../storage/history/DatabaseHistory';
+import { JobStore } from '../storage/JobStore';
 import { LaunchKeyStore } from '../storage/LaunchKeyStore';
 import { ObjectionStore } from '../storage/ObjectionStore';
 import { TrialStore } from '../storage/TrialStore';
@@ -212,6 +213,7 @@ function withStores(base: ReturnType<typeof withSettings>) {
     gateEvaluations: new GateEvaluationStore(db),
     history,
     liveSearchValues: new LiveSearchValues(history, base.configSecrets),
+    jobs: new JobStore(db),
     launchKeys: new LaunchKeyStore(db),
     objections: new ObjectionStore(db),
     policyChanges: new PolicyChangeStore(db),

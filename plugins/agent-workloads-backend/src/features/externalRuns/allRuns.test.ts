@@ -9,10 +9,9 @@ import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { NotificationSender } from '../../core/wiring/NotificationSender';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import { BatchReader } from '../batches';
+import { JobCheck } from '../jobs/JobCheck';
 import { NotificationStore } from '../notifications/NotificationStore';
 import { notifyForWorkload } from '../notifications/notifyForWorkload';
-import { notifyOwners } from '../notifications/notifyOwners';
-import { RunSeriesStore } from '../notifications/RunSeriesStore';
 import { RUN_LIMITS } from './limits';
 import { RunRecorders } from './RunRecorders';
 
@@ -48,11 +47,9 @@ async function setUp(settings: Partial<Connection> = {}) {
       ...services,
       notifications: new NotificationSender({ send }),
       log: new NotificationStore(services.db),
-      series: new RunSeriesStore(services.db),
       batches: new BatchReader(services),
     },
     onSent() {},
-    onSeriesChange() {},
   };
   const queue = new Set<string>();
   let recorder: RunRecorders | undefined;
@@ -78,7 +75,7 @@ async function setUp(settings: Partial<Connection> = {}) {
         await notifyForWorkload(notifier, metadata, signal);
       }
     }
-    await notifyOwners(notifier, signal);
+    await new JobCheck(notifier.options, store).run(signal);
   }
   return {
     settle,
@@ -259,7 +256,7 @@ it.each(['archived=false', 'archived=true'])(
   },
 );
 
-it('tells the owner once that a series fails or has recovered, and at most once an hour', async () => {
+it('tells the owner once that a job fails or has recovered, and at most once an hour', async () => {
   const { run, start, settle, listTitles } = await setUp();
   await start();
   for (const [name, phase] of [

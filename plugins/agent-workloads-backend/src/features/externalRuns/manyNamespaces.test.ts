@@ -18,6 +18,9 @@ afterEach(async () => {
   jest.restoreAllMocks();
 });
 
+const hasSucceeded = async (db: ReturnType<typeof openTestDatabase>) =>
+  (await db('jobs').where('results', 'like', '%succeededAt%')).length === 1;
+
 /** Starts a leader with all its controllers. */
 async function setUp() {
   const clock = new FakeClock();
@@ -221,10 +224,7 @@ it('keeps records and news while a namespace is disconnected, also across a rest
   await run('jobs-a', 'failed', 'Failed');
   await waitFor(() => listSent().length === 1);
   await run('jobs-a', 'fixed');
-  await waitFor(
-    async () =>
-      (await db('run_series').where({ is_failing: false })).length === 1,
-  );
+  await waitFor(() => hasSucceeded(db));
 
   store.disconnect('jobs-a');
   store.writes.length = 0;
@@ -249,22 +249,19 @@ it.each([
     'group:default/platform',
   ],
 ])(
-  'tells %s that a series fails, and not of an earlier recovery',
+  'tells %s that a job fails, and not of an earlier recovery',
   async (_, changes, owner) => {
     const { clock, db, store, connect, run, waitFor, listSent } = await setUp();
-    const countUntold = async () =>
-      (await db('run_series').whereRaw('is_failing <> notified_failing'))
-        .length;
     await connect(['jobs-a']);
     await run('jobs-a', 'first', 'Failed');
     await waitFor(() => listSent().length === 1);
     await run('jobs-a', 'fixed');
-    await waitFor(async () => (await countUntold()) === 1);
+    await waitFor(() => hasSucceeded(db));
     await connect(['jobs-a'], changes);
     await run('jobs-a', 'second', 'Failed');
     await waitFor(() => listSent().length === 2);
     await clock.jump(60 * MINUTE);
-    await waitFor(async () => (await countUntold()) === 0);
+    await clock.advance(2 * MINUTE);
     expect(listSent().slice(1)).toEqual([
       `${owner}: Failing: backup in jobs-a`,
     ]);

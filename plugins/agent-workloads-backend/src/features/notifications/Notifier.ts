@@ -7,19 +7,16 @@ import { ServiceUnavailableError, stringifyError } from '@backstage/errors';
 import { computeDigest } from '../../core/domain/digest';
 import { isOnlyWatched } from '../../core/domain/workload/externalRun';
 import type { ClusterStore, ObjectRef } from '../../core/kube/ClusterStore';
-import { listConnections } from '../../core/kube/namespaces/listNamespaces';
 import { NamespacedController } from '../../core/reconciler/NamespacedController';
 import { parseQueueKey, toQueueKey } from '../../core/reconciler/queueKeys';
 import { raceWithSignal } from '../../core/runtime/raceWithSignal';
 import { BATCH_NAME_PREFIX } from './batchNotifications';
 import { BatchNotifier } from './BatchNotifier';
-import { CronWorkflowTracker } from './CronWorkflowTracker';
 import type { NotifierOptions, NotifierContext } from './NotifierContext';
 import { pruneNotifications } from './pruneNotifications';
 import { MAX_EVENT_AGE_MS, subtractMs } from './timing';
 import { isLongFinished, listAttemptsToNotify } from './listAttemptsToNotify';
 import { notifyForWorkload } from './notifyForWorkload';
-import { notifyOwners } from './notifyOwners';
 
 /** Pages throughout Backstage wait on its notifications backend, so few are sent at a time. */
 const CONCURRENCY = 2;
@@ -28,11 +25,6 @@ const RECONCILE_TIMEOUT_MS = 60_000;
 const PRUNE_INTERVAL_MS = 60 * 60_000;
 /** The keys of workloads and batches have a slash. */
 const PRUNE_KEY = 'prune';
-const OWNERS_KEY = 'owners';
-/** Sends what had to wait for the end of its hour. */
-const OWNERS_INTERVAL_MS = 60_000;
-const CRON_KEY = 'cronWorkflows';
-const CRON_INTERVAL_MS = 60_000;
 
 /**
  * Sends notifications about the gates and runs of one cluster while this replica is the leader. It compares the archive
@@ -41,7 +33,6 @@ const CRON_INTERVAL_MS = 60_000;
 export class Notifier {
   readonly #store: ClusterStore;
   readonly #options: NotifierOptions;
-  readonly #cronWorkflows = new CronWorkflowTracker();
   #controller: NamespacedController | undefined;
   #unsubscribe = () => {};
   #failing = false;
@@ -65,13 +56,6 @@ export class Notifier {
     this.#controller = controller;
     this.#unsubscribe = this.#followWorkloads(controller);
     controller.enqueue(PRUNE_KEY, 'low');
-    controller.enqueue(OWNERS_KEY, 'low');
-    if (
-      [...this.#store.patterns, ...listConnections(this.#store)].some(
-        each => each.showAllRuns,
-      )
-    )
-      controller.enqueue(CRON_KEY, 'low');
     controller.start();
     void this.#resync(controller);
   }
@@ -167,18 +151,7 @@ export class Notifier {
       onSent: () => {
         this.#failing = false;
       },
-      onSeriesChange: () => this.#controller?.enqueue(OWNERS_KEY, 'low'),
     };
-    if (key === OWNERS_KEY) {
-      const hasMore = await notifyOwners(context, signal);
-      const now = this.#options.clock.now().getTime();
-      return { requeueAt: new Date(hasMore ? now : now + OWNERS_INTERVAL_MS) };
-    }
-    if (key === CRON_KEY) {
-      await this.#cronWorkflows.check(context);
-      const now = this.#options.clock.now().getTime();
-      return { requeueAt: new Date(now + CRON_INTERVAL_MS) };
-    }
     const ref = parseQueueKey(key);
     const times = ref.name.startsWith(BATCH_NAME_PREFIX)
       ? await this.#notifyForBatch(ref, signal)

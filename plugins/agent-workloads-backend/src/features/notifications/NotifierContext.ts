@@ -6,10 +6,10 @@ import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { Clock } from '../../core/runtime/Clock';
 import type { ArtifactStores } from '../../core/storage/artifacts/ArtifactStores';
 import type { History } from '../../core/storage/history/History';
+import type { JobStore } from '../../core/storage/JobStore';
 import type { NotificationSender } from '../../core/wiring/NotificationSender';
 import type { BatchReader } from '../batches';
 import type { NotificationStore } from './NotificationStore';
-import { type RunSeriesStore } from './RunSeriesStore';
 
 export interface NotifierOptions {
   members: Pick<GroupMembership, 'expandToUsers' | 'loadDisplayNames'>;
@@ -18,10 +18,7 @@ export interface NotifierOptions {
     NotificationStore,
     'listForWorkload' | 'has' | 'put' | 'listOpenWorkloads' | 'close' | 'prune'
   >;
-  series: Pick<
-    RunSeriesStore,
-    'put' | 'listChanged' | 'markNotified' | 'prune'
-  >;
+  jobs: Pick<JobStore, 'recordRunEnd'>;
   history: Pick<History, 'get' | 'list' | 'listAttempts'>;
   sealer: Sealer;
   clock: Clock;
@@ -38,6 +35,4 @@ export interface NotifierContext {
   options: NotifierOptions;
   /** Called when Backstage has accepted a notification. */
   onSent(): void;
-  /** Called when an owner may have to hear of a series. */
-  onSeriesChange(): void;
 }

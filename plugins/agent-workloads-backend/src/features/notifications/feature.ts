@@ -6,7 +6,6 @@ import { Reminders } from './Reminders';
 import { addReminderRoutes } from './router';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
-import { RunSeriesStore } from './RunSeriesStore';
 
 /** Notifies approvers about gates, and requesters about results. */
 export function initNotifications(
@@ -16,7 +15,6 @@ export function initNotifications(
   const options = {
     ...services,
     log: new NotificationStore(services.db),
-    series: new RunSeriesStore(services.db),
     batches: new BatchReader(services),
   };
   extensions.addRoutes((router, helpers) =>

@@ -39,8 +39,8 @@ export async function notifyForWorkload(
   const { batches, log, history, clock } = context.options;
   const { clusterUid, workloads } = context.store;
   const workload = workloads.get(ref);
+  if (workload) await trackOldEnd(context, workload);
   if (workload && isImportedRun(workload)) return [];
-  if (workload) await trackLateEnd(context, workload);
   const member = workload && (await batches.findMembership(workload));
   const sent = await log.listForWorkload(clusterUid, ref);
   const times: number[] = [];
@@ -63,8 +63,8 @@ export async function notifyForWorkload(
   return times;
 }
 
-/** After a long outage, an end is too old for other notifications. The owner must still hear that a weekly job fails. */
-async function trackLateEnd(
+/** An imported run causes no notifications, and neither does an end from before a long outage. Their job still has that result. */
+async function trackOldEnd(
   context: NotifierContext,
   workload: AgentWorkload,
 ): Promise<void> {
@@ -72,13 +72,15 @@ async function trackLateEnd(
   const { namespace, uid: workloadUid, labels } = workload.metadata;
   const isTracked =
     getConnection(store, namespace)?.showAllRuns || labels?.[LABELS.schedule];
-  if (!isTracked || !isLongFinished(workload, options.clock.now())) return;
+  const isImported = isImportedRun(workload);
+  const isOld = isImported || isLongFinished(workload, options.clock.now());
+  if (!isTracked || !isOld) return;
   const run = await options.history.get({
     clusterUid: store.clusterUid,
     workloadUid,
     attempt: workload.status?.attempt ?? 1,
   });
-  if (run) await trackRunEnd(context, run);
+  if (run) await trackRunEnd(context, run, { isImported });
 }
 
 /** Returns the times at which to reconcile again. */
@@ -89,7 +91,6 @@ async function notifyForAttempt(
   sent: readonly SentNotification[],
   signal: AbortSignal,
 ): Promise<number[]> {
-  await trackRunEnd(context, run);
   const times = await trackBlockedRun(context, run, sent);
   const gates = getVerifiedGates(context, run);
   for (const gate of gates) {
@@ -139,6 +140,7 @@ async function notifyForAttempt(
   const recipient = getProposalError(run.status)
     ? getRequesterOrOwner(context.store, run)
     : run.requester;
+  await trackRunEnd(context, run, { isReported: Boolean(recipient && result) });
   // The creator of a batch gets one notification for all its results.
   if (recipient && recipient !== batch?.createdBy)
     if (result && last?.content !== result.content)

@@ -2,7 +2,6 @@ import { aWorkload, FakeClock, InMemoryClusterStore } from '../../testUtils';
 import { openTestDatabase } from '../../testUtils/openTestDatabase';
 import { NotificationStore } from './NotificationStore';
 import { pruneNotifications } from './pruneNotifications';
-import { RunSeriesStore } from './RunSeriesStore';
 
 const OLD = '2026-11-01T00:00:00Z';
 const RECENT = '2026-11-22T00:00:00Z';
@@ -23,7 +22,6 @@ it('deletes only the records that can no longer prevent a repetition, on every p
   async function prune() {
     await pruneNotifications(store, {
       log,
-      series: new RunSeriesStore(db),
       clock: new FakeClock(),
     });
     return db('notices')

@@ -6,17 +6,13 @@ import type { NotifierOptions } from './NotifierContext';
 import { BLOCKED_CONTENT } from './notifyBlockedStep';
 import { MAX_EVENT_AGE_MS, subtractMs } from './timing';
 
-/** Long enough for a job that runs once a quarter. */
-const SERIES_RETENTION_MS = 100 * 24 * 60 * 60_000;
-
 /** Deletes the records of notifications that can't become due again. Age alone doesn't tell: a run can take weeks. */
 export async function pruneNotifications(
   store: ClusterStore,
-  { log, series, clock }: Pick<NotifierOptions, 'log' | 'series' | 'clock'>,
+  { log, clock }: Pick<NotifierOptions, 'log' | 'clock'>,
 ): Promise<void> {
   const { workloads } = store;
   if (!workloads.synced) return;
-  await series.prune(subtractMs(clock.now(), SERIES_RETENTION_MS));
   // Keeps them twice as long as needed, to allow for clock skew.
   const earlier = subtractMs(clock.now(), MAX_EVENT_AGE_MS);
   const before = subtractMs(earlier, MAX_EVENT_AGE_MS);

@@ -8,14 +8,14 @@ import type { SentNotification } from './NotificationStore';
 import type { NotifierContext } from './NotifierContext';
 import { workloadExists } from './readAttempt';
 import { recordSent } from './sendNotification';
-import { getRunSeriesKey } from './seriesKeys';
 import { toPublicText } from './toPublicText';
+import { recordForJob } from './trackRunEnd';
 
 /** Long enough for an autoscaler to add a node. */
 const BLOCKED_MINUTES = 15;
 
 /**
- * Counts a series as failing once one of its outside runs has been blocked for a while. Neither Argo nor the status says
+ * Counts a job as failing once one of its outside runs has been blocked for a while. Neither Argo nor the status says
  * since when, so an open entry in the log of notifications has that time. Returns the times at which to look again.
  */
 export async function trackBlockedRun(
@@ -24,7 +24,7 @@ export async function trackBlockedRun(
   sent: readonly SentNotification[],
 ): Promise<number[]> {
   const { store, options } = context;
-  const { clusterUid, workloadUid, attempt, namespace } = run;
+  const { workloadUid, attempt, namespace } = run;
   const connection = getConnection(store, namespace);
   if (!isExternalRun(run) || !connection?.showAllRuns) return [];
   if (!run.ended && !workloadExists(context, run)) return [];
@@ -53,19 +53,16 @@ export async function trackBlockedRun(
     });
   const dueAt = Date.parse(since) + BLOCKED_MINUTES * 60_000;
   if (now.getTime() < dueAt) return [dueAt];
-  await options.series.put({
-    clusterUid,
-    namespace,
-    series: getRunSeriesKey(run, connection),
-    run: { workloadUid, attempt },
+  await recordForJob(context, run, {
+    outcome: 'failure',
+    run: run.name,
     // With the current time, a run that stays blocked would undo each recovery.
     at: toKubeTimestamp(new Date(dueAt)),
-    isFailing: true,
-    problem: `A run has been blocked for ${BLOCKED_MINUTES} minutes. ${toPublicText(
+    isBlocked: true,
+    reason: `A run has been blocked for ${BLOCKED_MINUTES} minutes. ${toPublicText(
       run,
       blocker,
     )}`,
   });
-  context.onSeriesChange();
   return [];
 }

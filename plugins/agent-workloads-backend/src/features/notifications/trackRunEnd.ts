@@ -1,64 +1,71 @@
 import type { CronWorkflow } from '../../core/domain/argo/cronWorkflow';
+import { getJobKey } from '../../core/domain/job/Job';
+import type { RunOutcome } from '../../core/domain/job/jobResults';
+import { computeWorkMs } from '../../core/domain/run/runTime';
 import { isExternalRun } from '../../core/domain/workload/externalRun';
-import { getProposalError } from '../../core/domain/workload/gates/invalidProposal';
 import { computeStanding } from '../../core/domain/workload/standing';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import { findCronProblem } from '../../core/kube/findCronProblem';
 import { getConnection } from '../../core/kube/namespaces/getConnection';
 import type { AttemptRecord } from '../../core/storage/history/records';
 import type { NotifierContext } from './NotifierContext';
-import { getRunSeriesKey } from './seriesKeys';
+import { toPublicText } from './toPublicText';
 
-/** Notes how a run has ended, if its owner may have to hear of it. */
+/** Adds the end of a run to the record of its job. `isReported` says that the run has a notification of its own. */
 export async function trackRunEnd(
   context: NotifierContext,
   run: AttemptRecord,
+  circumstances: { isReported?: boolean; isImported?: boolean },
 ): Promise<void> {
-  const { store, options } = context;
-  const { clusterUid, workloadUid, attempt, namespace, finishedAt } = run;
-  const connection = getConnection(store, namespace);
-  if (!run.ended || !finishedAt || !(connection?.showAllRuns || run.schedule))
-    return;
-  const outcome = await assessEnd(context, run);
-  if (!outcome) return;
-  await options.series.put({
-    ...outcome,
-    clusterUid,
-    namespace,
-    series: getRunSeriesKey(run, connection),
-    run: { workloadUid, attempt },
-    at: finishedAt,
-  });
-  context.onSeriesChange();
+  const { namespace, finishedAt: at, startedAt = run.createdAt } = run;
+  const connection = getConnection(context.store, namespace);
+  if (!run.ended || !at || !(connection?.showAllRuns || run.schedule)) return;
+  const { state } = computeStanding({ ...run.status, phase: run.phase });
+  const reason = await findFailureReason(context, run);
+  let outcome: RunOutcome = { outcome: 'other', at };
+  if (reason)
+    outcome = {
+      outcome: 'failure',
+      at,
+      reason,
+      run: run.name,
+      ...circumstances,
+    };
+  else if (state === 'Completed') {
+    const ms = computeWorkMs({ startedAt, steps: run.nodes }, new Date(at));
+    outcome = { outcome: 'success', at, seconds: Math.round(ms / 1000) };
+  }
+  await recordForJob(context, run, outcome);
 }
 
-/** Undefined if the run says nothing about its series, such as one that was rejected or deleted. */
-async function assessEnd(
+export function recordForJob(
+  { store, options }: NotifierContext,
+  run: AttemptRecord,
+  outcome: RunOutcome,
+): Promise<void> {
+  const { namespaceUid } = getConnection(store, run.namespace) ?? {};
+  return options.jobs.recordRunEnd(
+    run.clusterUid,
+    { ...getJobKey(run), namespaceUid },
+    { ...outcome, id: `${run.workloadUid} ${run.attempt}` },
+    options.clock.now(),
+  );
+}
+
+/** Undefined if the run doesn't count against its job, such as one that was rejected, or that a person launched. */
+async function findFailureReason(
   context: NotifierContext,
   run: AttemptRecord,
-): Promise<{ isFailing: boolean; problem?: string } | undefined> {
+): Promise<string | undefined> {
   const { store } = context;
-  const cron = findCronWorkflow(store, run);
-  // A requester hears of their own failure, but their success is a recovery too.
-  if (
-    computeStanding({ ...run.status, phase: run.phase }).state === 'Completed'
-  )
-    // It may have started before its CronWorkflow broke.
-    return cron && findCronProblem(store, cron, context.options.clock.now())
-      ? undefined
-      : { isFailing: false };
-  if (run.requester) return undefined;
-  if (hasFailed(run)) return { isFailing: true };
+  if (run.requester && !run.schedule) return undefined;
+  if (hasFailed(run))
+    return toPublicText(run, run.status.message || 'The run failed');
   if (!wasReplaced(store, run)) return undefined;
   const previous = await findPreviousRun(context, run);
   if (!previous || !wasReplaced(store, previous)) return undefined;
-  return {
-    isFailing: true,
-    problem:
-      cron || run.schedule
-        ? 'Two runs in a row were replaced by the next one before they ended'
-        : 'Two runs in a row were stopped in Argo before they ended',
-  };
+  return findCronWorkflow(store, run) || run.schedule
+    ? 'Two runs in a row were replaced by the next one before they ended'
+    : 'Two runs in a row were stopped in Argo before they ended';
 }
 
 function hasFailed(run: AttemptRecord): boolean {
@@ -67,9 +74,7 @@ function hasFailed(run: AttemptRecord): boolean {
     phase: run.phase,
   });
   if (state !== 'Failed' || standing) return false;
-  // An invalid proposal has a notification of its own.
-  if (run.schedule) return !getProposalError(run.status);
-  return hasReason(run, 'RunFailed');
+  return run.schedule !== undefined || hasReason(run, 'RunFailed');
 }
 
 /** Argo leaves no sign of why it terminated a run. If the backend can't read the CronWorkflow, any such end counts. */

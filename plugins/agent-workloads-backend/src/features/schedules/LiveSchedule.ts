@@ -68,7 +68,7 @@ export function findScheduledPipeline(
 /** The template that a schedule launches, whether or not it exists. */
 export function getScheduledTemplateName(
   schedule: AgentWorkloadSchedule,
-): TemplateName {
+): Required<TemplateName> {
   const { pipeline, isClusterWide } = summarizeWorkloadTemplate(schedule);
   return {
     name: pipeline,

@@ -8,6 +8,7 @@ import {
   type AgentWorkloadSchedule,
   type AgentWorkloadScheduleStatus,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { memoize } from '../../core/domain/memoize';
 import { toKubeTimestamp } from '../../core/domain/time';
 import {
   getScheduledTime,
@@ -55,11 +56,14 @@ export function findTimingProblem({
   schedule: string;
   timeZone?: string;
 }): string | undefined {
-  return (
-    validateCronExpression(schedule) ??
-    (timeZone === undefined ? undefined : validateTimeZone(timeZone))
-  );
+  return validateTiming(schedule, timeZone);
 }
+
+const validateTiming = memoize(
+  (schedule: string, timeZone?: string) =>
+    validateCronExpression(schedule) ??
+    (timeZone === undefined ? undefined : validateTimeZone(timeZone)),
+);
 
 /** Plans what a schedule does now. The cost does not depend on how many scheduled times have passed. */
 export function planSchedule(facts: ScheduleSnapshot): SchedulePlan {

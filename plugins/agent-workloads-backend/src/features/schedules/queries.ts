@@ -74,25 +74,34 @@ export async function getSchedule(
   context: CallContext,
   ref: WorkloadRef,
 ): Promise<ScheduleView> {
-  const { clusters, sealer } = context;
-  const store = getClusterOrThrow(clusters, ref.cluster);
   const viewer = await resolveViewer(context);
+  const entry = await readSchedule(context, ref, viewer.readable);
+  return toScheduleDetail(
+    entry,
+    await withArchivedRuns(context, viewer, [entry]),
+  );
+}
+
+/** Throws unless the schedule exists, and the caller may read it. */
+export async function readSchedule(
+  { clusters, sealer }: CallContext,
+  ref: WorkloadRef,
+  readable: AllowedWorkloads,
+): Promise<LiveSchedule> {
+  const store = getClusterOrThrow(clusters, ref.cluster);
   const cached = store.schedules.cache.get(ref);
   if (!cached)
     requireNamespace(store, ref.namespace, 'read', {
       kinds: [],
-      isHidden: () => !viewer.readable.includes(ref),
+      isHidden: () => !readable.includes(ref),
       notFound: () => scheduleNotFoundError(ref),
     });
   // A new one may not be in the cache yet.
   const schedule = cached ?? (await store.schedules.read(ref));
   const entry = schedule && toLiveSchedule(sealer, store, schedule);
-  if (!entry || !viewer.readable.includes(entry.resource))
+  if (!entry || !readable.includes(entry.resource))
     throw scheduleNotFoundError(ref);
-  return toScheduleDetail(
-    entry,
-    await withArchivedRuns(context, viewer, [entry]),
-  );
+  return entry;
 }
 
 /** Describes a schedule right after a write, when the caches may not have it yet. */
@@ -185,7 +194,7 @@ function matches(
 }
 
 /** The clusters and namespaces whose schedules may be missing from a list. */
-function findScheduleGaps(
+export function findScheduleGaps(
   clusters: Clusters,
   filter: { cluster?: string },
   visible: AllowedNamespaces,

@@ -209,41 +209,6 @@ it('says why a workload can not start, and launches it when it can', async () =>
   expect(launched()).toEqual([TODAY]);
 });
 
-it.each([
-  [
-    {
-      workloadTemplate: {
-        spec: {
-          objective: 'Back up',
-          orchestration: { workflowTemplateRef: { name: 'gone' } },
-        },
-      },
-    },
-  ],
-  [
-    {
-      schedule: '0 25 * * *',
-      workloadTemplate: { spec: { objective: 'Back up' } },
-    },
-  ],
-])(
-  "tells the environment's owner once that a schedule from Git can't launch: %j",
-  async spec => {
-    const { pass, store, ports } = aCluster();
-    const environment = anEnvironment();
-    const annotations = { 'agent-workloads.io/owner': 'group:default/shop' };
-    store.put({
-      ...environment,
-      metadata: { ...environment.metadata, annotations },
-    });
-    store.schedules.put(aSchedule({ spec: spec as never }));
-    const send = jest.spyOn(ports.notifications, 'send');
-    await pass();
-    await pass();
-    expect(send.mock.calls).toMatchObject([[{ to: 'group:default/shop' }]]);
-  },
-);
-
 it('keeps the cause when a run that could not start is too late', async () => {
   const workflowTemplateRef = { name: 'gone' };
   const workloadTemplate = aWorkload({

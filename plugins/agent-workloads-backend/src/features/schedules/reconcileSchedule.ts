@@ -20,7 +20,6 @@ import {
   type ScheduleDependencies,
 } from './launchScheduled';
 import { toLiveSchedule } from './LiveSchedule';
-import { notifyCannotLaunch } from './notifyCannotLaunch';
 
 /** Retry interval for problems that a person must fix. */
 const RETRY_INTERVAL_MS = 60_000;
@@ -53,23 +52,12 @@ export async function reconcileSchedule(
     schedule,
     computeNextStatus(ports, schedule, plan, outcome),
   );
-  if (
-    outcome &&
-    needsAttention(outcome.condition) &&
-    !schedule.status?.conditions?.some(needsAttention)
-  )
-    await notifyCannotLaunch(ports, schedule, outcome.condition.message);
   for (const workload of plan.remove) {
     await recordLaunchKey(ports, store, workload);
     await store.deleteWorkload(workload.metadata, workload.metadata.uid);
   }
   const isBlocked = plan.due.kind === 'launch' && !outcome?.handled;
   return { requeueAt: isBlocked ? retryAt : plan.next };
-}
-
-/** True if the schedule launches nothing until somebody changes it or its pipeline. */
-function needsAttention({ reason }: { reason: string }): boolean {
-  return reason === CANNOT_START || reason === 'Invalid';
 }
 
 function planFromCache(

@@ -16,20 +16,11 @@ import type { PipelineTitleLookup } from '../../core/api/workloads/collectFilter
 import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
 import { summarizeRunWait } from '../../core/api/workloads/showRunWait';
 import { truncateObjective } from '../../core/api/workloads/workloadViews';
-import { describeReadOnly } from '../../core/domain/pipeline/connected/readOnly';
 import { toKubeTimestamp } from '../../core/domain/time';
-import { findWriteRefusal } from '../../core/kube/namespaces/requireNamespace';
-import { getConnection } from '../../core/kube/namespaces/getConnection';
-import {
-  createTemplateLookup,
-  describeUnreadableTemplates,
-  getClusterTemplates,
-} from '../../core/kube/templates';
 import type { RunResult } from '../../core/storage/history/History';
 import { findScheduleOwner } from '../notifications';
 import { isRunning, findTimingProblem } from './planSchedule';
-import { findParameterProblem } from './describeBrokenSchedules';
-import { LAUNCHED_CONDITION } from './launchScheduled';
+import { describeScheduleProblem } from './scheduleProblems';
 import { listScheduleDifferences } from './listScheduleDifferences';
 import {
   findScheduledPipeline,
@@ -38,7 +29,6 @@ import {
   type LiveSchedule,
 } from './LiveSchedule';
 import {
-  findDefaultsProblem,
   followsPipeline,
   resolveScheduledSpec,
   type ScheduledPipeline,
@@ -78,12 +68,7 @@ export function toScheduleSummary(
     context.lastArchivedRuns.get(toResourceRef(resource)),
   );
   const timingProblem = findTimingProblem(spec);
-  const problem =
-    describeReadOnly(getConnection(store, resource.namespace), 'launch') ??
-    timingProblem ??
-    findDefaultsProblem(schedule) ??
-    findPipelineProblem(live) ??
-    findLaunchProblem(live);
+  const problem = describeScheduleProblem(live);
   return {
     ...resource,
     // Not in `resource`, because permission rules see no such owner in its runs either.
@@ -163,52 +148,4 @@ export function toScheduleDetail(
       differences: listScheduleDifferences(schedule, pipeline),
     }),
   };
-}
-
-/**
- * Reports a problem now instead of at the next scheduled time. A pipeline that the backend can't read is not reported
- * as missing.
- */
-function findPipelineProblem({
-  store,
-  schedule,
-  resource: { namespace },
-}: LiveSchedule): string | undefined {
-  const { pipeline, isClusterWide } = summarizeWorkloadTemplate(schedule);
-  const readProblem = describeUnreadableTemplates(store, namespace, {
-    name: pipeline,
-    kind: isClusterWide ? 'ClusterWorkflowTemplate' : 'WorkflowTemplate',
-  });
-  if (readProblem) return readProblem;
-  const { isListed } = store.resolve(namespace, ['templates', 'environments']);
-  const isKnown =
-    !isClusterWide || getClusterTemplates(store, namespace)?.synced;
-  if (!pipeline || !isListed || !isKnown) return undefined;
-  const template = createTemplateLookup(store, namespace)(
-    pipeline,
-    isClusterWide,
-  );
-  if (!template)
-    return `Its pipeline ${pipeline} does not exist. Edit its workload, and choose another one`;
-  const problem = findParameterProblem(schedule, template, store);
-  return (
-    problem &&
-    `Its values no longer fit the pipeline: ${problem}. Edit its workload`
-  );
-}
-
-/** Ignores launches from before the schedule's last change. */
-function findLaunchProblem({
-  store,
-  schedule,
-}: LiveSchedule): string | undefined {
-  const { metadata, status } = schedule;
-  const launched = status?.conditions?.find(
-    ({ type, observedGeneration }) =>
-      type === LAUNCHED_CONDITION && observedGeneration === metadata.generation,
-  );
-  return (
-    findWriteRefusal(store, metadata.namespace)?.message ??
-    (launched?.status === 'False' ? launched.message : undefined)
-  );
 }

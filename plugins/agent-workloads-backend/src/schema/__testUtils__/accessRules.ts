@@ -1,4 +1,4 @@
-import { aCronWorkflow } from '../../features/cronWorkflows/__testUtils__/aCronWorkflow';
+import { aCronWorkflow } from '../../features/jobs/__testUtils__/aCronWorkflow';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import type { CallerKind } from './callers';
 import {
@@ -313,6 +313,13 @@ export const ACCESS_RULES: Record<string, AccessRule> = {
   ),
   getWorkloadApproval: anyone(['read', 'artifact.read'], run('approved')),
 
+  listJobs: list(['read'], cronWorkflow),
+  getJob: {
+    ...anyone(['read'], portal => ({
+      path: { ...cronWorkflow(portal).path, kind: 'CronWorkflow' },
+    })),
+    reveals: ['artifact.read'],
+  },
   listCronWorkflows: list(['read'], cronWorkflow),
   getCronWorkflow: {
     ...anyone(['read'], cronWorkflow),

@@ -34,6 +34,16 @@ const LIST: NamespaceRule = {
 /** A run's files and steps depend on its connection. */
 const ATTEMPT: NamespaceRule = { ...ALWAYS, 'pattern, not listed yet': 503 };
 
+const CRON_WORKFLOW: NamespaceRule = {
+  ...ATTEMPT,
+  environment: 404,
+  'environment, not listed yet': 404,
+  'environment, forbidden': 404,
+  'selector, not listed yet': 404,
+  unmanaged: 404,
+  'without its label': 404,
+};
+
 const READ: NamespaceRule = {
   ...ALWAYS,
   'environment, not listed yet': 503,
@@ -94,6 +104,7 @@ export const NAMESPACE_RULES: Record<string, NamespaceRule> = {
   listPipelineActivity: LIST,
   listEntityWorkloads: LIST,
   listSchedules: LIST,
+  listJobs: LIST,
   listCronWorkflows: {
     ...ALWAYS,
     'pattern, not listed yet': 'gap',
@@ -170,15 +181,8 @@ export const NAMESPACE_RULES: Record<string, NamespaceRule> = {
   getWorkloadApproval: ATTEMPT,
   createBatch: onlyEnvironments(LAUNCH),
 
-  getCronWorkflow: {
-    ...ATTEMPT,
-    environment: 404,
-    'environment, not listed yet': 404,
-    'environment, forbidden': 404,
-    'selector, not listed yet': 404,
-    unmanaged: 404,
-    'without its label': 404,
-  },
+  getJob: CRON_WORKFLOW,
+  getCronWorkflow: CRON_WORKFLOW,
   createSchedule: LAUNCH,
   getSchedule: {
     ...ATTEMPT,

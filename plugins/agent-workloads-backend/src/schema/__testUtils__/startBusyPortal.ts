@@ -6,7 +6,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { parse } from 'yaml';
 import type { Connection } from '../../core/domain/pipeline/connected/Connection';
-import { aCronWorkflow } from '../../features/cronWorkflows/__testUtils__/aCronWorkflow';
+import { aCronWorkflow } from '../../features/jobs/__testUtils__/aCronWorkflow';
 import { aPastGate } from '../../features/policies/__testUtils__/pastGates';
 import { anEnvironment, aTemplate } from '../../testUtils';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';

@@ -1,9 +1,11 @@
-import {
-  listTimes,
-  type ObjectMeta,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isRecord } from '../isRecord';
+import { listScheduledTimes } from './listScheduledTimes';
+import { parseCronSchedule, type CronSchedule } from './parseCronSchedule';
 import type { ArgoWorkflowSpec } from './types';
+
+const MAX_SCHEDULES = 50;
+const MAX_LENGTH = 500;
 
 /** The fields that the backend reads. Argo's minimal CRDs accept any type for each of them. */
 export interface CronWorkflow {
@@ -49,28 +51,55 @@ export function isCronEnabled({ spec, status }: CronWorkflow): boolean {
   return spec?.suspend !== true && status?.phase !== 'Stopped';
 }
 
-/**
- * The next scheduled times, whether or not Argo will use them. Undefined if they can't be told: a schedule is invalid, or
- * has `@every`, which counts from a moment that Argo doesn't store.
- */
+/** Its schedules, or else why Argo refuses them, or why the backend can't compute them. */
+export function readCronSchedules(cron: CronWorkflow): {
+  schedules?: CronSchedule[];
+  refusal?: string;
+  uncheckedReason?: string;
+} {
+  const texts = listCronSchedules(cron);
+  if (texts.length === 0)
+    return { refusal: 'It has no schedule. Check it with argo cron lint' };
+  if (
+    texts.length > MAX_SCHEDULES ||
+    texts.some(each => each.length > MAX_LENGTH)
+  )
+    return {
+      uncheckedReason: `Its times aren't checked, because it has more than ${MAX_SCHEDULES} schedules, or one with more than ${MAX_LENGTH} characters`,
+    };
+  const timeZone = String(cron.spec?.timezone ?? '');
+  const schedules: CronSchedule[] = [];
+  for (const text of texts) {
+    const parsed = parseCronSchedule(text, timeZone);
+    if (parsed === 'unknown')
+      return {
+        uncheckedReason: `Backstage can't compute the times of "${text}"`,
+      };
+    if (parsed === 'never') continue;
+    if ('refusal' in parsed) return parsed;
+    schedules.push(parsed);
+  }
+  return schedules.length > 0
+    ? { schedules }
+    : {
+        schedules,
+        refusal:
+          'Its schedule matches no day of any year. Check the day of the month and the month',
+      };
+}
+
+/** The next scheduled times, whether or not Argo will use them. Undefined if they can't be told. */
 export function listCronTimes(
   cron: CronWorkflow,
-  range: { after: Date; count: number },
+  { after, count }: { after: Date; count: number },
 ): Date[] | undefined {
-  const schedules = listCronSchedules(cron);
-  if (schedules.length === 0) return undefined;
-  const timeZone = cron.spec?.timezone || undefined;
-  try {
-    const times = schedules
-      .flatMap(schedule => listTimes({ schedule, timeZone }, range))
-      .map(time => time.getTime());
-    return [...new Set(times)]
-      .sort((a, b) => a - b)
-      .slice(0, range.count)
-      .map(time => new Date(time));
-  } catch {
+  const { schedules } = readCronSchedules(cron);
+  // An interval counts from a moment that Argo doesn't store.
+  if (!schedules || schedules.some(each => 'intervalSeconds' in each))
     return undefined;
-  }
+  return listScheduledTimes(schedules, after.getTime(), count).map(
+    time => new Date(time),
+  );
 }
 
 /** What Argo said when it last failed to submit a run. The text can quote values. */

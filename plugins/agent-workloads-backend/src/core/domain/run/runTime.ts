@@ -1,23 +1,61 @@
+import type { ArgoNode } from '../argo/types';
 import type { Run } from './Run';
+
+/** A node of Argo, or a step of the archive. */
+export type TimedStep = Pick<ArgoNode, 'startedAt' | 'finishedAt'> & {
+  type: string;
+};
+
+type Span = { from: number; to: number };
+
+/** A `Retry` isn't among them, so that the waits between its tries count. */
+const GROUP_TYPES = ['DAG', 'Steps', 'StepGroup', 'TaskGroup'];
 
 /** How long a run has been executing, in milliseconds, without the time at its gates. */
 export function computeExecutionMs(run: Run, now: Date): number {
-  const start = Date.parse(run.startedAt ?? '');
-  if (Number.isNaN(start)) return 0;
-  const end = parseTimeOrDefault(run.finishedAt, now.getTime());
-  const waits = run.gates
-    .map(node => ({
-      from: Math.max(start, parseTimeOrDefault(node.startedAt, end)),
-      to: Math.min(end, parseTimeOrDefault(node.finishedAt, end)),
-    }))
-    .sort((a, b) => a.from - b.from);
-  let waited = 0;
-  let counted = start;
-  for (const { from, to } of waits) {
-    waited += Math.max(0, to - Math.max(from, counted));
+  const from = Date.parse(run.startedAt ?? '');
+  if (Number.isNaN(from)) return 0;
+  const to = parseTimeOrDefault(run.finishedAt, now.getTime());
+  return Math.max(0, to - from - measureMs(toSpans(run.gates, { from, to })));
+}
+
+/**
+ * How long a run has worked until `end`: while a step ran, and since the last one. Argo keeps no record of a pause or of a
+ * run's place in a queue, but neither has a step. `suspend` steps don't count either.
+ */
+export function computeWorkMs(
+  { startedAt, steps }: { startedAt: string; steps: readonly TimedStep[] },
+  end: Date,
+): number {
+  const run = { from: Date.parse(startedAt), to: end.getTime() };
+  const leaves = steps.filter(
+    step => step.startedAt && !GROUP_TYPES.includes(step.type),
+  );
+  const spans = toSpans(leaves, run);
+  const waits = toSpans(
+    leaves.filter(({ type }) => type === 'Suspend'),
+    run,
+  );
+  const lastEnd = spans.reduce((last, { to }) => Math.max(last, to), run.from);
+  return Math.max(0, measureMs(spans) - measureMs(waits) + run.to - lastEnd);
+}
+
+function toSpans(steps: readonly TimedStep[], run: Span): Span[] {
+  return steps.map(({ startedAt, finishedAt }) => ({
+    from: Math.max(run.from, parseTimeOrDefault(startedAt, run.to)),
+    to: Math.min(run.to, parseTimeOrDefault(finishedAt, run.to)),
+  }));
+}
+
+/** The time that at least one of the spans covers. */
+function measureMs(spans: readonly Span[]): number {
+  let total = 0;
+  let counted = 0;
+  for (const { from, to } of [...spans].sort((a, b) => a.from - b.from)) {
+    total += Math.max(0, to - Math.max(from, counted));
     counted = Math.max(counted, to);
   }
-  return Math.max(0, end - start - waited);
+  return total;
 }
 
 /** True if the run has exceeded its execution timeout. */

@@ -31,11 +31,10 @@ import { Notifier } from '../Notifier';
 import type { NotifierOptions } from '../NotifierContext';
 import { createTestBackend } from '../../../testUtils/createTestBackend';
 import { BatchReader } from '../../batches/BatchReader';
-import { RunSeriesStore } from '../RunSeriesStore';
 
 type Services = { notifications: NotificationService } & Pick<
   NotifierOptions,
-  'log' | 'series'
+  'log'
 > &
   Pick<ConstructorParameters<typeof GroupMembership>[0], 'auth' | 'catalog'>;
 
@@ -69,7 +68,6 @@ export async function startNotifications(options: {
           services = {
             ...deps,
             log: new NotificationStore(db),
-            series: new RunSeriesStore(db),
           };
         },
       }),

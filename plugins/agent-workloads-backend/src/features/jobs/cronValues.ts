@@ -5,11 +5,12 @@ import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermis
 import { maskRunParameters } from '../../core/api/workloads/showParameters';
 import type { Workflow } from '../../core/domain/argo/types';
 import { withoutMalformedFields } from '../../core/domain/argo/withoutMalformedFields';
+import { isRecord } from '../../core/domain/isRecord';
 import { listRunParameters } from '../../core/domain/run/runParameters';
 import { truncate } from '../../core/domain/text';
 import { createTemplateLookup } from '../../core/kube/templates';
 import type { CallContext } from '../../core/wiring/createCoreServices';
-import type { LiveCron } from './LiveCron';
+import type { LiveCron } from './LiveJob';
 
 type Parameter = NonNullable<CronWorkflowView['parameters']>[number];
 
@@ -67,10 +68,18 @@ export function showCronParameters(
   };
 }
 
-function listValues({ store, run, cron }: LiveCron): {
+function listValues({ store, cron }: LiveCron): {
   parameters?: Parameter[];
   lacksDefaults: boolean;
 } {
+  const { workflowSpec } = cron.spec ?? {};
+  // It stands for the Workflows that Argo creates, so that the rules for runs apply.
+  const run = withoutMalformedFields({
+    apiVersion: cron.apiVersion,
+    kind: 'Workflow',
+    metadata: cron.metadata,
+    spec: isRecord(workflowSpec) ? workflowSpec : {},
+  });
   // Otherwise, the template's defaults would pass for its values.
   if (cron.spec?.workflowSpec?.arguments && !run.spec.arguments)
     return { lacksDefaults: false };

@@ -1,135 +1,16 @@
 import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Connection } from '../../core/domain/pipeline/connected/Connection';
-import { reconcile } from '../../core/reconciler/reconcile';
-import { startApi } from '../../core/wiring/__testUtils__/startApi';
-import { NotificationSender } from '../../core/wiring/NotificationSender';
 import {
   anEnvironment,
   aSchedule,
   aTemplate,
   aWorkload,
 } from '../../testUtils';
-import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
-import { BatchReader } from '../batches';
-import { RUN_LIMITS } from '../externalRuns/limits';
-import { RunRecorders } from '../externalRuns/RunRecorders';
-import { CronWorkflowTracker } from './CronWorkflowTracker';
-import { NotificationStore } from './NotificationStore';
-import { notifyForWorkload } from './notifyForWorkload';
-import { notifyOwners } from './notifyOwners';
-import { RunSeriesStore } from './RunSeriesStore';
+import { setUpJobs as setUp, SPEC } from './__testUtils__/setUpJobs';
 
 jest.setTimeout(60_000);
 
-const { signal } = new AbortController();
-const SPEC = {
-  entrypoint: 'main',
-  templates: [{ name: 'main', container: {} }],
-};
 const TERMINATED = { phase: 'Failed', shutdown: 'Terminate' };
-let api: Awaited<ReturnType<typeof startApi>>;
-afterEach(() => api.stop());
-
-/** Without settings, the namespace is an environment. */
-async function setUp(settings: Partial<Connection> | null = {}) {
-  api = await startApi();
-  const { store, services, clock } = api;
-  if (settings)
-    store.connections.set(
-      'demo',
-      aConnectedNamespace({ showAllRuns: true, ...settings }),
-    );
-  const send = jest.fn();
-  const context = {
-    store,
-    options: {
-      ...services,
-      notifications: new NotificationSender({ send }),
-      log: new NotificationStore(services.db),
-      series: new RunSeriesStore(services.db),
-      batches: new BatchReader(services),
-    },
-    onSent() {},
-    onSeriesChange() {},
-  };
-  const queue = new Set<string>();
-  const recorder = new RunRecorders(services, store, {
-    limits: RUN_LIMITS,
-    enqueue: ({ name }) => queue.add(name),
-  });
-  store.externalWorkflows.onChange(each => recorder.onWorkflowChange(each));
-  await recorder.open();
-  await recorder.catchUp(settings ? ['demo'] : [], signal);
-  let tracker = new CronWorkflowTracker();
-  const now = () => clock.now().toISOString().replace('.000', '');
-  const toMetadata = (name: string) => ({
-    namespace: 'demo',
-    name,
-    uid: name,
-    creationTimestamp: now(),
-  });
-
-  /** Does what the leader does, after this many minutes. */
-  async function pass(minutes = 1) {
-    await clock.advance(minutes * 60_000);
-    for (const name of queue)
-      await recorder.record({ namespace: 'demo', name }, signal);
-    queue.clear();
-    for (const { metadata } of store.workloads.list()) {
-      await reconcile(api.ports, metadata, signal);
-      await notifyForWorkload(context, metadata, signal);
-    }
-    await tracker.check(context);
-    await notifyOwners(context, signal);
-  }
-  return {
-    pass,
-    now,
-    send,
-    restart: () => (tracker = new CronWorkflowTracker()),
-    listSent: () =>
-      send.mock.calls.map(
-        ([{ payload }]) => `${payload.title}. ${payload.description}`,
-      ),
-    putCron: (spec: object, status: object = {}, generation = 2) =>
-      store.put({
-        kind: 'CronWorkflow',
-        metadata: { ...toMetadata('backup'), generation },
-        spec: { schedules: ['*/10 * * * *'], workflowSpec: SPEC, ...spec },
-        status,
-      } as never),
-    putRun(
-      name: string,
-      { phase = 'Running', shutdown = '', waits = '', message = '' } = {},
-    ) {
-      const before = store.externalWorkflows.get({ namespace: 'demo', name });
-      const node = {
-        id: name,
-        name,
-        displayName: 'dump',
-        type: 'Pod',
-        templateName: 'main',
-        phase: 'Pending',
-        message: waits,
-      };
-      store.put({
-        kind: 'Workflow',
-        metadata: before?.metadata ?? {
-          ...toMetadata(name),
-          labels: { 'workflows.argoproj.io/cron-workflow': 'backup' },
-        },
-        spec: { ...SPEC, ...(shutdown && { shutdown }) },
-        status: {
-          phase,
-          ...(message && { message }),
-          startedAt: before?.status?.startedAt ?? now(),
-          ...(['Succeeded', 'Failed'].includes(phase) && { finishedAt: now() }),
-          ...(waits && { nodes: { [name]: node } }),
-        },
-      } as never);
-    },
-  };
-}
+const TEN_MINUTES = { schedules: ['*/10 * * * *'] };
 
 it('names the deleted template of a run that Argo could not start', async () => {
   const { putRun, pass, listSent } = await setUp();
@@ -218,7 +99,7 @@ it.each([
 ])(
   'reports two terminated runs in a row if the policy is %s',
   async (concurrencyPolicy, expected) => {
-    const { putCron, putRun, pass, listSent } = await setUp();
+    const { api, putCron, putRun, pass, listSent } = await setUp();
     if (concurrencyPolicy === 'unreadable')
       api.store.cronWorkflows.unlisted.set('demo', 'forbidden');
     else putCron({ concurrencyPolicy });
@@ -246,11 +127,11 @@ it.each([
 ])(
   'reports the second time that Forbid skips, with %j',
   async (spec, count) => {
-    const { putCron, putRun, pass, listSent, now } = await setUp();
+    const { api, putCron, putRun, pass, listSent, now } = await setUp();
     await pass(10 - (api.clock.now().getUTCMinutes() % 10));
     putRun('a');
     putCron(
-      { concurrencyPolicy: 'Forbid', ...spec },
+      { ...TEN_MINUTES, concurrencyPolicy: 'Forbid', ...spec },
       { active: [{ name: 'a', uid: 'a' }], lastScheduledTime: now() },
     );
     await pass(18);
@@ -296,7 +177,7 @@ describe("a CronWorkflow that Argo can't submit", () => {
     putRun('next', { phase: 'Succeeded' });
     await pass();
     expect(listSent()).toEqual([
-      "Failing: backup in demo. The CronWorkflow can't start runs. Open it for Argo's error. Further failures aren't reported until a run has succeeded.",
+      "Can’t start: backup in demo. Argo can't submit it. Open it for Argo's error.",
       'Recovered: backup in demo. Its last run succeeded.',
     ]);
   });
@@ -342,7 +223,7 @@ describe("a CronWorkflow that Argo can't submit", () => {
   ])(
     'is noticed without an error from Argo, or not, if %s',
     async (_, workflowSpec, count) => {
-      const { putCron, pass, listSent } = await setUp();
+      const { api, putCron, pass, listSent } = await setUp();
       for (const [name, spec] of Object.entries({
         wrapper: calls('gone'),
         present: SPEC,
@@ -364,9 +245,10 @@ describe("a CronWorkflow that Argo can't submit", () => {
   it.each([
     ['has ignored its first scheduled time', {}, 1],
     ["time zone doesn't exist", { timezone: 'Europe/Berln' }, 2],
+    ['the hour takes 0 to 23', { schedules: ['0 24 * * *'] }, 2],
   ])('is noticed if Argo only logs it: %s', async (text, spec, generation) => {
     const { putCron, pass, listSent } = await setUp();
-    putCron(spec, {}, generation);
+    putCron({ ...TEN_MINUTES, ...spec }, {}, { generation });
     await pass(11);
     await pass();
     expect(listSent()).toEqual([expect.stringContaining(text)]);
@@ -397,7 +279,7 @@ it.each([
 ])(
   'tells the owner of %s when a schedule from Git fails and recovers',
   async (_, settings, owner) => {
-    const { pass, send, now } = await setUp(settings);
+    const { api, pass, send, now } = await setUp(settings);
     const { store } = api;
     const environment = anEnvironment();
     const annotations = { 'agent-workloads.io/owner': 'group:default/shop' };
@@ -406,7 +288,7 @@ it.each([
       metadata: { ...environment.metadata, annotations },
     });
     store.put({ ...aTemplate(), ...(settings && { spec: SPEC }) });
-    store.schedules.put(aSchedule());
+    store.schedules.put(aSchedule({ spec: { schedule: '0 0 1 1 *' } }));
     for (const [name, phase] of [
       ['nightly-1', 'Failed'],
       ['nightly-2', 'Failed'],
@@ -448,3 +330,63 @@ it.each([
     ]);
   },
 );
+
+it.each([
+  [
+    {
+      workloadTemplate: {
+        spec: {
+          objective: 'Back up',
+          orchestration: { workflowTemplateRef: { name: 'gone' } },
+        },
+      },
+    },
+  ],
+  [
+    {
+      schedule: '0 25 * * *',
+      workloadTemplate: { spec: { objective: 'Back up' } },
+    },
+  ],
+])(
+  "tells the environment's owner once that a schedule from Git can't launch: %j",
+  async spec => {
+    const { api, pass, send } = await setUp(null);
+    const { store } = api;
+    const environment = anEnvironment();
+    const annotations = { 'agent-workloads.io/owner': 'group:default/shop' };
+    store.put({
+      ...environment,
+      metadata: { ...environment.metadata, annotations },
+    });
+    store.schedules.put(aSchedule({ spec: spec as never }));
+    await pass(1, 1, 1);
+    expect(send.mock.calls).toMatchObject([
+      [{ recipients: { entityRef: ['group:default/shop'] } }],
+    ]);
+  },
+);
+
+it('makes no call to Kubernetes and one statement in an idle minute, with 2,000 CronWorkflows', async () => {
+  const { api, putCron, pass, now } = await setUp();
+  const putAll = () => {
+    for (let index = 0; index < 2_000; index++)
+      putCron(
+        TEN_MINUTES,
+        { lastScheduledTime: now() },
+        { name: `job-${index}` },
+      );
+  };
+  putAll();
+  await pass(10);
+  putAll();
+  const statements: string[] = [];
+  api.services.db.on('query', ({ sql }) => statements.push(sql));
+  const calls = Object.getOwnPropertyNames(Object.getPrototypeOf(api.store))
+    .filter(name => /^(read|list|create|replace|patch|delete)/.test(name))
+    .map(name => jest.spyOn(api.store, name as 'readWorkflow'));
+  await pass();
+  expect(statements).toEqual([expect.stringMatching(/^select .* from `jobs`/)]);
+  expect(calls.length).toBeGreaterThan(5);
+  expect(calls.flatMap(spy => spy.mock.calls)).toEqual([]);
+});

@@ -1,0 +1,40 @@
+import { findStartProblem } from './findStartProblem';
+import { findStuckRun } from './findStuckRun';
+import type { Job, JobHealth } from './Job';
+import { isFailing } from './jobResults';
+
+/** The state of a job, for the pages and the notifications alike. */
+export function assessJob(job: Job, now: Date): JobHealth {
+  const { unseenReason, timing, record } = job;
+  if (unseenReason) return { state: 'NotChecked', message: unseenReason };
+  const start =
+    timing && !timing.pausedState ? findStartProblem(timing, record, now) : {};
+  // The problem with the start replaces that of the runs, if there is one.
+  return start.state
+    ? { ...start, state: start.state }
+    : { ...assessRuns(job, now), ...start };
+}
+
+function assessRuns(job: Job, now: Date): JobHealth {
+  const { timing, record } = job;
+  const { failure, succeededAt } = record.results;
+  const failed = isFailing(record.results) ? failure : undefined;
+  const stuck = findStuckRun(job, now);
+  // A blocked run has been reported with its cause, and needs no second name.
+  if (
+    stuck &&
+    !(failed?.isBlocked && job.runs.some(({ name }) => name === failed.run))
+  )
+    return stuck;
+  if (timing?.pausedState) return { state: timing.pausedState };
+  if (failed)
+    return {
+      state: 'Failing',
+      message: failed.reason ?? 'Its last run failed',
+      run: failed.run,
+      isConfirmed: true,
+    };
+  if (timing?.uncheckedReason)
+    return { state: 'NotChecked', message: timing.uncheckedReason };
+  return { state: succeededAt ? 'Healthy' : 'NoResult' };
+}

@@ -1,0 +1,111 @@
+import { sha256Hex } from '../digest';
+
+const KEPT_RUNS = 30;
+
+/** How a job's runs have ended. Its times have the API server's format, so they compare as text. */
+export interface JobResults {
+  succeededAt?: string;
+  /** The longest of its last successes, and how many those are. */
+  longest?: { seconds: number; of: number };
+  failure?: JobFailure;
+  /** When any of its runs last ended. */
+  endedAt?: string;
+  /** All failures for the owner to hear of, since the job has a record. */
+  failureCount: number;
+  /** What that count was after the last failure that followed a success. */
+  firstFailure?: number;
+  /** When a run's requester last got their own notification of a failure. */
+  reportedAt?: string;
+  /** A release up to 0.7.0 has dealt with the failures until then. */
+  countedUntil?: string;
+}
+
+export interface JobFailure {
+  at: string;
+  /** It has no values. */
+  reason?: string;
+  /** The name of the workload. */
+  run?: string;
+  /** True if the run hasn't ended, but has been blocked for too long. */
+  isBlocked?: boolean;
+  /** True if the run ended before its namespace showed all runs. Nobody is notified of that. */
+  isImported?: boolean;
+}
+
+/** The latest successes and failures, so that none counts twice when the notifier sees it again. */
+export type RecentRuns = Partial<
+  Record<
+    'successes' | 'failures',
+    Array<{ id: string; at: string; seconds?: number }>
+  >
+>;
+
+export type RunOutcome =
+  | { outcome: 'success'; at: string; seconds: number }
+  | ({ outcome: 'failure'; isReported?: boolean } & JobFailure)
+  | { outcome: 'other'; at: string };
+
+/** `id` identifies the attempt. */
+export type RunEnd = RunOutcome & { id: string };
+
+/** Within the same second, a failure wins. */
+export function isFailing({ failure, succeededAt = '' }: JobResults): boolean {
+  return failure !== undefined && failure.at >= succeededAt;
+}
+
+/** Adds the end of a run. Ends can arrive in any order, and more than once. */
+export function addRunEnd(
+  before: { results: JobResults; recent: RecentRuns },
+  end: RunEnd,
+): { results: JobResults; recent: RecentRuns } {
+  const { recent } = before;
+  const results = { ...before.results };
+  if (!(end.outcome === 'failure' && end.isBlocked))
+    results.endedAt = later(results.endedAt, end.at);
+  if (end.outcome === 'other') return { results, recent };
+  const entry = { id: sha256Hex(end.id).slice(0, 8), at: end.at };
+  if (end.outcome === 'success') {
+    const successes = keep(recent.successes, {
+      ...entry,
+      seconds: end.seconds,
+    });
+    results.succeededAt = later(results.succeededAt, end.at);
+    results.longest = {
+      seconds: Math.max(...successes.map(({ seconds = 0 }) => seconds)),
+      of: successes.length,
+    };
+    return { results, recent: { ...recent, successes } };
+  }
+  const { id: _id, outcome: _outcome, isReported, ...failure } = end;
+  const failures = keep(recent.failures, entry);
+  const isNew =
+    failures.includes(entry) &&
+    !end.isImported &&
+    end.at > (results.countedUntil ?? '');
+  if (isNew && isReported)
+    results.reportedAt = later(results.reportedAt, end.at);
+  else if (isNew) {
+    results.failureCount += 1;
+    if (!isFailing(results) || results.failure?.isImported)
+      results.firstFailure = results.failureCount;
+  }
+  const latest = results.failure?.at ?? '';
+  // Otherwise, two failures of the same second would keep replacing each other.
+  if (end.at > latest || (end.at === latest && failures.includes(entry)))
+    results.failure = failure;
+  return { results, recent: { ...recent, failures } };
+}
+
+function keep<Entry extends { id: string; at: string }>(
+  entries: Entry[] = [],
+  entry: Entry,
+): Entry[] {
+  if (entries.some(({ id }) => id === entry.id)) return entries;
+  return [...entries, entry]
+    .sort((a, b) => (b.at + b.id).localeCompare(a.at + a.id))
+    .slice(0, KEPT_RUNS);
+}
+
+function later(time = '', other: string): string {
+  return time > other ? time : other;
+}

@@ -1,0 +1,182 @@
+import type { JobView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { WorkloadResource } from '../../core/api/permissions/resource';
+import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import { truncateObjective } from '../../core/api/workloads/workloadViews';
+import {
+  listCronSchedules,
+  type CronWorkflow,
+} from '../../core/domain/argo/cronWorkflow';
+import {
+  EMPTY_RECORD,
+  formatJobKey,
+  type JobKey,
+} from '../../core/domain/job/Job';
+import { showsRunsOf } from '../../core/domain/workload/externalRun';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { readCronTiming } from '../../core/kube/findCronProblem';
+import { getConnection } from '../../core/kube/namespaces/getConnection';
+import { isSameNamespace, type StoredJob } from '../../core/storage/JobStore';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import { findScheduleOwner } from '../notifications';
+import {
+  getScheduledTemplateName,
+  readScheduleTiming,
+  summarizeWorkloadTemplate,
+  toLiveSchedule,
+  type LiveSchedule,
+} from '../schedules';
+import type { JobSources } from './JobSources';
+import type { OwnedJob } from './notices/checkJobs';
+import { toActiveRun } from './toActiveRun';
+
+/** A job, with what the pages and the notifications need besides its state. */
+export interface LiveJob extends OwnedJob {
+  store: ClusterStore;
+  namespaceUid?: string;
+  stored?: StoredJob;
+  /** What permission rules see of its runs. */
+  resource: WorkloadResource;
+  cron?: CronWorkflow;
+  /** Its workloads in the cluster, newest first. */
+  workloads: readonly LiveWorkload[];
+  view: Pick<
+    JobView,
+    'title' | 'owner' | 'pipeline' | 'schedules' | 'timeZone' | 'isExcluded'
+  >;
+}
+
+export type LiveCron = LiveJob & { cron: CronWorkflow };
+
+const UNREADABLE =
+  "The backend can't read its namespace. Ask an administrator to check the Setup page";
+const EXCLUDED = "The namespace's excludedRuns leaves out its runs";
+
+export function isLiveCron(job: LiveJob): job is LiveCron {
+  return job.cron !== undefined;
+}
+
+/** The schedules and CronWorkflows in a cluster's caches. */
+export function listScheduledJobs(
+  { sealer }: CoreServices,
+  sources: JobSources,
+  namespace?: string,
+): LiveJob[] {
+  const { store } = sources;
+  return [
+    ...store.schedules.cache
+      .list(namespace)
+      .map(each => toScheduleJob(sources, toLiveSchedule(sealer, store, each))),
+    ...store.cronWorkflows
+      .list(namespace)
+      .flatMap(
+        ({ metadata }) =>
+          toConnectedJob(sources, { ...metadata, kind: 'CronWorkflow' }) ?? [],
+      ),
+  ];
+}
+
+export function toScheduleJob(
+  sources: JobSources,
+  live: LiveSchedule,
+): LiveJob {
+  const { store, schedule, resource } = live;
+  const { namespace, name } = resource;
+  const { schedule: text, timeZone = 'Etc/UTC' } = schedule.spec;
+  const pipeline = getScheduledTemplateName(schedule);
+  const owner =
+    resource.owner ?? findScheduleOwner(store, { namespace, pipeline });
+  const { objective } = summarizeWorkloadTemplate(schedule);
+  const kinds = ['workloads', 'workflows', 'schedules'] as const;
+  return {
+    ...readRuns(sources, { namespace, kind: 'Schedule', name }),
+    ...(store.resolve(namespace, kinds).problem && {
+      unseenReason: UNREADABLE,
+    }),
+    timing: readScheduleTiming(live),
+    resource,
+    recipient: (resource.requester ?? owner)?.toLowerCase(),
+    view: {
+      title: truncateObjective(objective),
+      owner,
+      pipeline,
+      schedules: [text],
+      timeZone,
+    },
+  };
+}
+
+/** A CronWorkflow or a template. Undefined unless its namespace shows all runs. */
+export function toConnectedJob(
+  sources: JobSources,
+  key: JobKey,
+): LiveJob | undefined {
+  const { store } = sources;
+  const { namespace, kind, name } = key;
+  const place = store.resolve(namespace, ['workloads', 'externalWorkflows']);
+  if (place.kind !== 'connected' || !place.connection.showAllRuns)
+    return undefined;
+  const { connection } = place;
+  const { owner } = connection;
+  const isCron = kind === 'CronWorkflow';
+  const cron = isCron ? store.cronWorkflows.get(key) : undefined;
+  const template = cron?.spec?.workflowSpec?.workflowTemplateRef;
+  const isExcluded = !showsRunsOf([name, template?.name], connection);
+  // With an older role, the backend still sees the runs.
+  const isStale = isCron && store.resolve(namespace, ['cronWorkflows']).problem;
+  const uncheckedReason = (isExcluded && EXCLUDED) || (isStale && UNREADABLE);
+  const timing = cron && readCronTiming(store, cron);
+  return {
+    ...readRuns(sources, key),
+    ...(place.problem && { unseenReason: UNREADABLE }),
+    ...(isExcluded
+      ? { runs: [], record: EMPTY_RECORD }
+      : { recipient: owner.toLowerCase() }),
+    timing: uncheckedReason
+      ? {
+          ...(!isStale && {
+            pausedState: timing?.pausedState,
+            refusal: timing?.refusal,
+          }),
+          uncheckedReason,
+          handledAtMs: 0,
+        }
+      : timing,
+    isGone: isCron && !cron && !isStale,
+    cron,
+    resource: { cluster: store.name, namespace, name, owner },
+    view: {
+      owner,
+      pipeline: {
+        name: (typeof template?.name === 'string' && template.name) || name,
+        kind: template?.clusterScope
+          ? 'ClusterWorkflowTemplate'
+          : 'WorkflowTemplate',
+      },
+      schedules: cron ? listCronSchedules(cron) : [],
+      ...(cron?.spec?.timezone && { timeZone: String(cron.spec.timezone) }),
+      ...(isExcluded && { isExcluded }),
+    },
+  };
+}
+
+function readRuns(
+  { store, records, workloads }: JobSources,
+  { namespace, kind, name }: JobKey,
+): Omit<LiveJob, 'resource' | 'view'> {
+  const key = { namespace, kind, name };
+  const { namespaceUid } = getConnection(store, namespace) ?? {};
+  const stored = records.get(formatJobKey(key));
+  const all = workloads.get(formatJobKey(key)) ?? [];
+  return {
+    ...key,
+    store,
+    namespaceUid,
+    stored,
+    record:
+      stored && isSameNamespace(stored.namespaceUid, { namespaceUid })
+        ? stored.record
+        : EMPTY_RECORD,
+    workloads: all,
+    runs: all.flatMap(live => toActiveRun(live) ?? []),
+  };
+}

@@ -1,0 +1,65 @@
+import { ServiceUnavailableError, stringifyError } from '@backstage/errors';
+import { HOUR_MS, MINUTE_MS } from '../../core/domain/time';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { createControllerService } from '../../core/runtime/createControllerService';
+import type { Service } from '../../core/runtime/Service';
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+import { hasFailedToLaunch } from '../schedules';
+import { JOB_RETENTION_MS, JobCheck } from './JobCheck';
+
+const CHECK_KEY = 'check';
+const PRUNE_KEY = 'prune';
+
+/** Checks a cluster's jobs every minute, and at once when one starts to fail or recovers. */
+export function createJobMonitor(
+  services: CoreServices,
+  store: ClusterStore,
+): Service {
+  const { clock, jobs, logger } = services;
+  let check = new JobCheck(services, store);
+  let isFailing = false;
+  const after = (ms: number) => new Date(clock.now().getTime() + ms);
+  // Logs once per outage, not every minute.
+  const onError = (_key: string, error: unknown) => {
+    if (isFailing || error instanceof ServiceUnavailableError) return;
+    isFailing = true;
+    logger.warn(
+      `Failed to tell owners about their jobs, will retry. Is @backstage/plugin-notifications-backend installed? ${stringifyError(
+        error,
+      )}`,
+      { cluster: store.name },
+    );
+  };
+  return createControllerService(
+    {
+      clock,
+      concurrency: 1,
+      timeoutMs: MINUTE_MS,
+      onError,
+      async reconcile(key, signal) {
+        if (key === PRUNE_KEY) {
+          await jobs.prune(after(-JOB_RETENTION_MS));
+          return { requeueAt: after(HOUR_MS) };
+        }
+        // A backoff would also delay the notifications that can be sent.
+        await check.run(signal).then(
+          () => (isFailing = false),
+          error => signal.aborted || onError(key, error),
+        );
+        return { requeueAt: after(MINUTE_MS) };
+      },
+    },
+    enqueue => {
+      // What an earlier term as leader saw may have passed in between.
+      check = new JobCheck(services, store);
+      enqueue(CHECK_KEY);
+      enqueue(PRUNE_KEY);
+      return [
+        jobs.onOutcomeChange(() => enqueue(CHECK_KEY)),
+        store.schedules.cache.onChange(schedule => {
+          if (hasFailedToLaunch(schedule)) enqueue(CHECK_KEY);
+        }),
+      ];
+    },
+  );
+}

@@ -1,0 +1,118 @@
+import {
+  hasRunEnded,
+  type CronWorkflowView,
+  type JobView,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
+import { listCronTimes } from '../../core/domain/argo/cronWorkflow';
+import { listScheduledTimes } from '../../core/domain/argo/listScheduledTimes';
+import { assessJob } from '../../core/domain/job/assessJob';
+import type { JobHealth } from '../../core/domain/job/Job';
+import { toKubeTimestamp } from '../../core/domain/time';
+import { computeStanding } from '../../core/domain/workload/standing';
+import { findCronProblem } from '../../core/kube/findCronProblem';
+import type { CallContext } from '../../core/wiring/createCoreServices';
+import { getValueAccess, showArgoError } from './cronValues';
+import { isLiveCron, type LiveCron, type LiveJob } from './LiveJob';
+
+/** The inputs of a view, besides the job. */
+export interface ViewContext extends CallContext {
+  readable: AllowedWorkloads;
+  values: AllowedWorkloads;
+  nextRunCount: number;
+  getLastRuns(job: LiveJob): JobView['lastRuns'];
+}
+
+export async function toJobView(
+  context: ViewContext,
+  job: LiveJob,
+): Promise<JobView> {
+  const health = assessJob(job, context.clock.now());
+  return {
+    ...describeTiming(context, job),
+    kind: job.kind,
+    state: health.state,
+    message: await showMessage(context, job, health),
+    run: health.run,
+  };
+}
+
+export async function toCronView(
+  context: ViewContext,
+  job: LiveCron,
+): Promise<CronWorkflowView> {
+  const { store, cron, record, timing } = job;
+  const { concurrencyPolicy: policy } = cron.spec ?? {};
+  const problem = timing?.uncheckedReason
+    ? timing.refusal
+    : findCronProblem(store, cron, context.clock.now(), record);
+  const { owner = '', ...view } = describeTiming(context, job);
+  return {
+    ...view,
+    owner,
+    uid: cron.metadata.uid,
+    createdAt: cron.metadata.creationTimestamp,
+    concurrencyPolicy:
+      policy === 'Forbid' || policy === 'Replace' ? policy : 'Allow',
+    state: timing?.pausedState ?? 'Active',
+    problem: problem && (await showMessage(context, job, problem)),
+  };
+}
+
+/** Argo's minimal CRDs accept any type in each field, so this passes none on unchecked. */
+function describeTiming(
+  context: ViewContext,
+  job: LiveJob,
+): Omit<JobView, 'kind' | 'state'> {
+  const { resource, view, cron, workloads } = job;
+  const { cluster, namespace, name } = resource;
+  const pipeline = view.pipeline.name;
+  const title = context.liveWorkloads.getPipelineTitle({
+    cluster,
+    namespace,
+    pipeline,
+  });
+  const running = cron
+    ? cron.status?.active
+    : workloads.filter(
+        each =>
+          !hasRunEnded(computeStanding(each.status)) &&
+          context.readable.includes(each.resource),
+      );
+  return {
+    cluster,
+    namespace,
+    name,
+    ...view,
+    pipeline: { ...view.pipeline, title },
+    ...(cron?.spec?.when && { isConditional: true }),
+    nextRuns: listNextRuns(context, job)?.map(toKubeTimestamp),
+    running: Array.isArray(running) ? running.length : 0,
+    lastRuns: context.getLastRuns(job),
+  };
+}
+
+function listNextRuns(
+  { clock, nextRunCount: count }: ViewContext,
+  { cron, timing }: LiveJob,
+): Date[] | undefined {
+  const after = clock.now();
+  if (timing?.pausedState) return [];
+  if (cron) return listCronTimes(cron, { after, count });
+  return (
+    timing?.schedules &&
+    listScheduledTimes(timing.schedules, after.getTime(), count).map(
+      time => new Date(time),
+    )
+  );
+}
+
+async function showMessage(
+  context: ViewContext,
+  job: LiveJob,
+  { message, isFromArgo }: Pick<JobHealth, 'message' | 'isFromArgo'>,
+): Promise<string | undefined> {
+  if (!message || !isFromArgo || !isLiveCron(job)) return message;
+  const access = await getValueAccess(context, context.values, job);
+  return showArgoError(job, message, access);
+}

@@ -1,0 +1,48 @@
+import { assessJob } from '../../../core/domain/job/assessJob';
+import {
+  formatJobKey,
+  isProblem,
+  type Job,
+  type JobHealth,
+} from '../../../core/domain/job/Job';
+import { MINUTE_MS } from '../../../core/domain/time';
+
+/** GitOps may apply a template a moment after its CronWorkflow, and a controller needs a moment after a restart. */
+const SETTLE_MS = MINUTE_MS;
+
+export interface OwnedJob extends Job {
+  /** Who hears of its problems. */
+  recipient?: string;
+  /** True if its CronWorkflow no longer exists. */
+  isGone?: boolean;
+}
+
+export interface CheckedJob extends OwnedJob {
+  recipient: string;
+  health: JobHealth;
+  /** False while its problem is too new to be reported. */
+  isSettled: boolean;
+}
+
+/** When each current problem was first seen, by its job and subject. */
+export type FirstSeen = ReadonlyMap<string, number>;
+
+/** Adds the state to the jobs that somebody can hear of. */
+export function checkJobs<T extends OwnedJob>(
+  jobs: readonly T[],
+  before: FirstSeen,
+  now: Date,
+): { checked: Array<T & CheckedJob>; firstSeen: FirstSeen } {
+  const firstSeen = new Map<string, number>();
+  const checked = jobs.flatMap(job => {
+    const { recipient } = job;
+    if (!recipient || job.unseenReason) return [];
+    const health = assessJob(job, now);
+    const key = `${formatJobKey(job)} ${health.subject}`;
+    const since = before.get(key) ?? now.getTime();
+    if (isProblem(health.state)) firstSeen.set(key, since);
+    const isSettled = health.isConfirmed || now.getTime() - since >= SETTLE_MS;
+    return { ...job, recipient, health, isSettled };
+  });
+  return { checked, firstSeen };
+}

@@ -1,0 +1,96 @@
+import { isProblem, type JobNotice } from '../../../core/domain/job/Job';
+import { isFailing } from '../../../core/domain/job/jobResults';
+import { DAY_MS, findLatestMs, HOUR_MS } from '../../../core/domain/time';
+import type { CheckedJob } from './checkJobs';
+
+/**
+ * - `problem`: a problem that the owner doesn't know.
+ * - `failure`: a first failure after a success.
+ * - `reminder`: further failures.
+ */
+export type News = 'problem' | 'failure' | 'reminder' | 'recovery';
+
+/** What a job's owner should hear now. Nothing comes sooner than an hour after the last notification, and no repeat sooner than a day. */
+export function findNews(job: CheckedJob, now: Date): News | undefined {
+  const { health, record, recipient, kind } = job;
+  const { results, notified } = record;
+  const hasProblem = isProblem(health.state);
+  if (hasProblem && !job.isSettled) return undefined;
+  const isNewOwner = (notified?.owner ?? recipient) !== recipient;
+  const knowsProblem = isProblem(notified?.state);
+  const told = isNewOwner ? [] : [notified?.at, results.reportedAt];
+  const ageMs = now.getTime() - findLatestMs(told);
+  if (ageMs < HOUR_MS) return undefined;
+  if (hasProblem && isNewOwner && knowsProblem && !job.isGone) return 'problem';
+  if (hasProblem && health.state !== 'Failing') {
+    const isKnown = notified?.subject === health.subject;
+    if (!knowsProblem || (!isKnown && ageMs >= DAY_MS)) return 'problem';
+  }
+  // A later event doesn't repair an earlier one, but a later run of a schedule does.
+  if (
+    countUntoldFailures(job) > 0 &&
+    (kind === 'Template' || isFailing(results))
+  ) {
+    const isFirst =
+      (results.firstFailure ?? 0) > (notified?.failureCount ?? 0) &&
+      (kind === 'Template' || notified?.state !== 'Failing');
+    if (isFirst) return 'failure';
+    if (ageMs >= DAY_MS && !job.timing?.pausedState) return 'reminder';
+  }
+  return hasRecovered(job) && kind !== 'Template' && !isNewOwner
+    ? 'recovery'
+    : undefined;
+}
+
+/** What to store about a job that has no news. Undefined if nothing changes. */
+export function findSilentChange(job: CheckedJob): JobNotice | undefined {
+  const { record, recipient: owner, health, kind } = job;
+  const { results, notified } = record;
+  // A release up to 0.7.0 stored neither whom it told, nor why a CronWorkflow started no runs.
+  if (notified && !notified.owner)
+    return {
+      ...notified,
+      owner,
+      ...(notified.state === 'CannotStart' && { subject: health.subject }),
+    };
+  const { at = '', failureCount = 0 } = notified ?? {};
+  const healthy = { owner, state: 'Healthy', at } as const;
+  if (hasRecovered(job) && (kind === 'Template' || notified?.owner !== owner))
+    return { ...healthy, failureCount };
+  const isRepaired =
+    kind !== 'Template' && !isFailing(results) && !isProblem(notified?.state);
+  return isRepaired && countUntoldFailures(job) > 0
+    ? { ...healthy, failureCount: results.failureCount }
+    : undefined;
+}
+
+/** What to store once the owner has heard of a job as it is now. */
+export function toNotified(job: CheckedJob, now: Date): JobNotice {
+  const { recipient: owner, health, record } = job;
+  // A suspended job can still have a failure to recover from.
+  const otherwise = isFailing(record.results) ? 'Failing' : 'Healthy';
+  return {
+    owner,
+    state: isProblem(health.state) ? health.state : otherwise,
+    subject: health.subject,
+    at: now.toISOString(),
+    failureCount: record.results.failureCount,
+  };
+}
+
+export function countUntoldFailures({
+  record: { results, notified },
+}: CheckedJob): number {
+  return results.failureCount - (notified?.failureCount ?? 0);
+}
+
+/** A job that is no longer overdue or stuck has recovered only once a run has succeeded. */
+function hasRecovered({
+  health,
+  record: { results, notified },
+}: CheckedJob): boolean {
+  if (!notified || !isProblem(notified.state)) return false;
+  if (isProblem(health.state) || isFailing(results)) return false;
+  const since = notified.state === 'Failing' ? 0 : Date.parse(notified.at);
+  return findLatestMs([results.succeededAt]) > since;
+}

@@ -1,0 +1,224 @@
+import {
+  agentWorkloadReadPermission,
+  toSearchText,
+  type CronWorkflowPage,
+  type CronWorkflowView,
+  type JobPage,
+  type JobRef,
+  type JobView,
+  type ListJobsQuery,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { NotFoundError, ServiceUnavailableError } from '@backstage/errors';
+import { CONTENT_PERMISSIONS } from '../../core/api/masking/disclosure';
+import {
+  toResourceRef,
+  type WorkloadRef,
+} from '../../core/api/permissions/resource';
+import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
+import { paginateRows } from '../../core/api/workloads/paginateRows';
+import { assessJob } from '../../core/domain/job/assessJob';
+import { isProblem, type JobState } from '../../core/domain/job/Job';
+import { getClusterOrThrow } from '../../core/kube/Clusters';
+import type { CallContext } from '../../core/wiring/createCoreServices';
+import { findScheduleGaps, readSchedule } from '../schedules';
+import { getValueAccess, showCronParameters } from './cronValues';
+import { findCronGaps, type CronViewer } from './findCronGaps';
+import { toCronView, toJobView, type ViewContext } from './jobViews';
+import { toJobSources } from './JobSources';
+import {
+  isLiveCron,
+  listScheduledJobs,
+  toConnectedJob,
+  toScheduleJob,
+  type LiveJob,
+} from './LiveJob';
+import { loadLastRuns } from './loadLastRuns';
+
+const NEXT_RUNS_COUNT = 5;
+const STARTS_NO_RUNS: readonly JobState[] = ['CannotStart', 'Overdue'];
+
+type Viewer = CallContext & CronViewer & { values: AllowedWorkloads };
+
+export async function listJobs(
+  context: CallContext,
+  query: ListJobsQuery,
+): Promise<JobPage> {
+  const viewer = await resolveViewer(context);
+  const jobs = await listMatchingJobs(viewer, query);
+  const { states, items, ...page } = paginateJobs(viewer, jobs, query);
+  const views = await prepareViews(viewer, items, 1);
+  const incomplete = [
+    ...findScheduleGaps(context.clusters, query, viewer.visible),
+    ...findCronGaps(context.clusters, query, viewer),
+  ].filter(
+    // A namespace that can't be read at all lacks both kinds.
+    ({ cluster, namespace }, at, all) =>
+      at ===
+      all.findIndex(
+        gap => gap.cluster === cluster && gap.namespace === namespace,
+      ),
+  );
+  return {
+    ...page,
+    items: await Promise.all(items.map(job => toJobView(views, job))),
+    problemCount: states.filter(isProblem).length,
+    ...(incomplete.length > 0 && { incomplete }),
+  };
+}
+
+export async function listCronWorkflows(
+  context: CallContext,
+  query: ListJobsQuery,
+): Promise<CronWorkflowPage> {
+  const viewer = await resolveViewer(context);
+  const crons = (await listMatchingJobs(viewer, query)).filter(isLiveCron);
+  const { states, items, ...page } = paginateJobs(viewer, crons, query);
+  const views = await prepareViews(viewer, items, 1);
+  const incomplete = findCronGaps(context.clusters, query, viewer);
+  return {
+    ...page,
+    items: await Promise.all(items.map(job => toCronView(views, job))),
+    problemCount: states.filter(each => STARTS_NO_RUNS.includes(each)).length,
+    ...(incomplete.length > 0 && { incomplete }),
+  };
+}
+
+export async function getJob(
+  context: CallContext,
+  ref: JobRef,
+): Promise<JobView> {
+  const viewer = await resolveViewer(context);
+  const job = await findJob(viewer, ref);
+  if (!job) throw createMissingError(viewer, ref);
+  return toJobView(await prepareViews(viewer, [job], NEXT_RUNS_COUNT), job);
+}
+
+export async function getCronWorkflow(
+  context: CallContext,
+  place: WorkloadRef,
+): Promise<CronWorkflowView> {
+  const viewer = await resolveViewer(context);
+  const ref = { ...place, kind: 'CronWorkflow' } as const;
+  const job = await findJob(viewer, ref);
+  if (!job || !isLiveCron(job)) throw createMissingError(viewer, ref);
+  const [views, access] = await Promise.all([
+    prepareViews(viewer, [job], NEXT_RUNS_COUNT),
+    getValueAccess(context, viewer.values, job),
+  ]);
+  return {
+    ...(await toCronView(views, job)),
+    ...showCronParameters(job, access),
+  };
+}
+
+async function resolveViewer(context: CallContext): Promise<Viewer> {
+  const { credentials, permissions, namespacePermissions } = context;
+  const [{ readable, values }, visible] = await Promise.all([
+    permissions.authorize(credentials, {
+      readable: agentWorkloadReadPermission,
+      values: CONTENT_PERMISSIONS.values,
+    }),
+    namespacePermissions.getVisible(credentials),
+  ]);
+  return { ...context, readable, values, visible };
+}
+
+async function findJob(
+  viewer: Viewer,
+  ref: JobRef,
+): Promise<LiveJob | undefined> {
+  const store = getClusterOrThrow(viewer.clusters, ref.cluster);
+  const loadSources = async () =>
+    toJobSources(
+      viewer,
+      store,
+      await viewer.jobs.getAll(store.clusterUid, [ref]),
+    );
+  if (ref.kind === 'Schedule') {
+    const schedule = await readSchedule(viewer, ref, viewer.readable);
+    return toScheduleJob(await loadSources(), schedule);
+  }
+  const isKnown =
+    ref.kind === 'Template'
+      ? store.resolve(ref.namespace, []).kind === 'connected'
+      : store.cronWorkflows.get(ref);
+  const job = isKnown && toConnectedJob(await loadSources(), ref);
+  return job && viewer.readable.includes(job.resource) ? job : undefined;
+}
+
+function createMissingError(viewer: Viewer, ref: JobRef): Error {
+  const [gap] = findCronGaps(viewer.clusters, ref, viewer);
+  return gap
+    ? new ServiceUnavailableError(
+        `Can't read the ${ref.kind}s of the namespace ${ref.namespace}: ${gap.message}`,
+      )
+    : new NotFoundError(`${ref.kind} ${toResourceRef(ref)} was not found`);
+}
+
+async function listMatchingJobs(
+  viewer: Viewer,
+  { cluster, namespace, pipeline, q }: ListJobsQuery,
+): Promise<LiveJob[]> {
+  const stores = [...viewer.clusters.values()].filter(
+    ({ name, cronWorkflows, schedules }) =>
+      (cluster ?? name) === name &&
+      // A cluster that has never answered has no UID.
+      [cronWorkflows, schedules.cache].some(
+        each => each.list(namespace).length > 0,
+      ),
+  );
+  const jobs = await Promise.all(
+    stores.map(async store => {
+      const records = await viewer.jobs.list(store.clusterUid, { namespace });
+      const sources = toJobSources(viewer, store, records);
+      return listScheduledJobs(viewer, sources, namespace);
+    }),
+  );
+  const needle = toSearchText(q ?? '');
+  return jobs.flat().filter(
+    ({
+      resource,
+      view: {
+        title = '',
+        pipeline: { name },
+      },
+    }) =>
+      (pipeline ?? name) === name &&
+      (!needle ||
+        [resource.name, resource.namespace, title, name].some(text =>
+          toSearchText(text).includes(needle),
+        )) &&
+      viewer.readable.includes(resource),
+  );
+}
+
+/** Puts the problems first. `states` has those of all pages. */
+function paginateJobs<T extends LiveJob>(
+  { clock }: Viewer,
+  jobs: readonly T[],
+  query: ListJobsQuery,
+): { items: T[]; nextCursor?: string; total: number; states: JobState[] } {
+  const now = clock.now();
+  const rows = jobs.map(job => {
+    const { state } = assessJob(job, now);
+    const rank =
+      Number(!STARTS_NO_RUNS.includes(state)) + Number(!isProblem(state));
+    const id = `${toResourceRef(job.resource)}/${job.kind}`;
+    return { job, state, key: `${rank}${job.name}`, id };
+  });
+  const page = paginateRows(rows, { ...query, sort: 'name' });
+  return {
+    ...page,
+    items: page.items.map(({ job }) => job),
+    states: rows.map(({ state }) => state),
+  };
+}
+
+async function prepareViews(
+  viewer: Viewer,
+  jobs: readonly LiveJob[],
+  nextRunCount: number,
+): Promise<ViewContext> {
+  const getLastRuns = await loadLastRuns(viewer.history, jobs, viewer.readable);
+  return { ...viewer, nextRunCount, getLastRuns };
+}

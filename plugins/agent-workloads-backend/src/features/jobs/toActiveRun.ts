@@ -1,0 +1,44 @@
+import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import { getRunDeadline } from '../../core/domain/argo/effectiveSpec';
+import { readNodes } from '../../core/domain/argo/nodes/nodes';
+import type { Workflow } from '../../core/domain/argo/types';
+import type { ActiveRun } from '../../core/domain/job/Job';
+import { readRunWait } from '../../core/domain/run/readRunWait';
+
+type Progress = ReturnType<ActiveRun['readProgress']>;
+
+/** Undefined unless it can count as stuck. Whoever launches a template can give it values that take far longer. */
+export function toActiveRun(live: LiveWorkload): ActiveRun | undefined {
+  const { workflow, resource, schedule } = live;
+  if (!workflow || workflow.status?.finishedAt || live.status.finishedAt)
+    return undefined;
+  if (resource.requester && !schedule) return undefined;
+  return {
+    name: resource.name,
+    createdAt: workflow.metadata.creationTimestamp,
+    startedAt: workflow.status?.startedAt,
+    deadline: getRunDeadline(workflow),
+    readProgress() {
+      const reading = readNodes(workflow.status);
+      return {
+        wait: readWait(live, workflow),
+        steps: 'nodes' in reading ? Object.values(reading.nodes) : [],
+      };
+    },
+  };
+}
+
+function readWait(
+  { state, connection }: LiveWorkload,
+  workflow: Workflow,
+): Progress['wait'] {
+  const wait = readRunWait(workflow, connection);
+  if (
+    state === 'Suspended' ||
+    workflow.spec.suspend ||
+    wait?.state === 'Paused'
+  )
+    return 'Held';
+  if (wait) return 'Queued';
+  return workflow.status?.phase ? undefined : 'Unclaimed';
+}
