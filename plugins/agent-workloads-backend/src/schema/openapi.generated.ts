@@ -15191,7 +15191,7 @@ export const spec = {
       },
       "Blocked": {
         "type": "object",
-        "description": "Why a step can't start.",
+        "description": "Why a step can't start. A step that ended without having started keeps its last reason.",
         "required": [
           "message"
         ],
@@ -15203,6 +15203,14 @@ export const spec = {
           "suggestion": {
             "type": "string",
             "description": "How to fix the problem so that the step can start."
+          },
+          "kind": {
+            "type": "string",
+            "description": "The kind of cause, such as `MissingSecret` or `OutOfMemory`. Absent if the backend doesn't recognize it. Later versions may add kinds."
+          },
+          "container": {
+            "type": "string",
+            "description": "The init container that failed, whose log may say more."
           }
         }
       },

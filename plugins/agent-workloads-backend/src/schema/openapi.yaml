@@ -4174,11 +4174,13 @@ components:
         podName: { type: string, description: "The name of this try's pod. Absent if the step has no `pod`." }
     Blocked:
       type: object
-      description: Why a step can't start.
+      description: Why a step can't start. A step that ended without having started keeps its last reason.
       required: [message]
       properties:
         message: { type: string, description: "What keeps the step from starting, such as an image that can't be pulled." }
         suggestion: { type: string, description: How to fix the problem so that the step can start. }
+        kind: { type: string, description: "The kind of cause, such as `MissingSecret` or `OutOfMemory`. Absent if the backend doesn't recognize it. Later versions may add kinds." }
+        container: { type: string, description: "The init container that failed, whose log may say more." }
     RunEvent:
       type: object
       description: A Kubernetes event about a run or one of its pods.

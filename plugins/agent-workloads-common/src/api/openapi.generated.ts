@@ -5424,12 +5424,16 @@ export interface components {
             /** @description The name of this try's pod. Absent if the step has no `pod`. */
             podName?: string;
         };
-        /** @description Why a step can't start. */
+        /** @description Why a step can't start. A step that ended without having started keeps its last reason. */
         Blocked: {
             /** @description What keeps the step from starting, such as an image that can't be pulled. */
             message: string;
             /** @description How to fix the problem so that the step can start. */
             suggestion?: string;
+            /** @description The kind of cause, such as `MissingSecret` or `OutOfMemory`. Absent if the backend doesn't recognize it. Later versions may add kinds. */
+            kind?: string;
+            /** @description The init container that failed, whose log may say more. */
+            container?: string;
         };
         /** @description A Kubernetes event about a run or one of its pods. */
         RunEvent: {

@@ -166,6 +166,7 @@ describe('startProblem', () => {
     ],
   ])('explains %s', (_, text, message) => {
     expect(findPodStartProblem(text)).toEqual({
+      kind: expect.any(String),
       message,
       suggestion: expect.stringMatching(/^[A-Z]/),
     });

@@ -1,4 +1,5 @@
 import type { BlockedStep } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { CauseKind } from './causeKinds';
 
 const CAPACITY_SUGGESTION = 'Let the pod ask for less, or add nodes';
 const NODE_SELECTOR_SUGGESTION =
@@ -53,8 +54,15 @@ const REASONS: ReadonlyArray<readonly [RegExp, string, string]> = [
  * Undefined if the text is about something else.
  */
 export function findSchedulingProblem(text: string): BlockedStep | undefined {
+  const kind: CauseKind = /volume/i.test(text)
+    ? 'VolumeUnavailable'
+    : 'Unschedulable';
   if (/no nodes available to schedule pods/.test(text))
-    return { message: 'The cluster has no nodes', suggestion: 'Add nodes' };
+    return {
+      kind,
+      message: 'The cluster has no nodes',
+      suggestion: 'Add nodes',
+    };
   const [, schedulerMessage] =
     /(?:Unschedulable|FailedScheduling): ?(.*)/s.exec(
       text.replace(/\d+\/\d+ nodes are available: /, ''),
@@ -70,6 +78,7 @@ export function findSchedulingProblem(text: string): BlockedStep | undefined {
   );
   const reasons = [...new Set(found.map(({ reason }) => reason))];
   return {
+    kind,
     message: `The pod can't be scheduled: ${reasons.join(', ') || nodes}`,
     suggestion: found[0]?.suggestion ?? NODE_SELECTOR_SUGGESTION,
   };
