@@ -24,6 +24,7 @@ import { findTry, type StepTry } from '../../core/domain/run/stepLog';
 import { getConnection } from '../../core/kube/namespaces/getConnection';
 import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
 import { takeLastLines } from '../../core/kube/TailStream';
+import { ContainerNotStartedError } from '../../core/kube/toPodLogError';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
 import { ignoreNotFound } from '../../core/runtime/ignoreNotFound';
 import { readAll } from '../../core/storage/artifacts/readAll';
@@ -136,9 +137,12 @@ async function openRaw(
     // The first error is more informative: the second source is only a fallback.
     const fallback = await second?.().catch(() => undefined);
     if (fallback) return fallback;
-    throw hasErrorName(error, 'NotFoundError') && step.ended
-      ? logNotFoundError(snapshot, step)
-      : error;
+    if (!hasErrorName(error, 'NotFoundError') || !step.ended) throw error;
+    throw error instanceof ContainerNotStartedError
+      ? new NotFoundError(
+          `The container ${ref.container} never started, so it has no log`,
+        )
+      : logNotFoundError(snapshot, step);
   }
 }
 
