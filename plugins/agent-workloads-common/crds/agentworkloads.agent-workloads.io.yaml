@@ -424,6 +424,13 @@ spec:
                   type: string
                   description: When the Workflow of the current attempt ended. Absent until then.
                   format: date-time
+                causeKind:
+                  type: string
+                  description: >-
+                    The kind of cause for which the current attempt has failed or a step of it can't start, such as
+                    `MissingSecret` or `OutOfMemory`. `message` has the details. Absent if the controller doesn't
+                    recognize the cause. Later versions may add kinds.
+                  maxLength: 64
                 conditions:
                   type: array
                   description: >-

@@ -211,6 +211,10 @@ startedAt?: string
  */
 finishedAt?: string
 /**
+ * The kind of cause for which the current attempt has failed or a step of it can't start, such as `MissingSecret` or `OutOfMemory`. `message` has the details. Absent if the controller doesn't recognize the cause. Later versions may add kinds.
+ */
+causeKind?: string
+/**
  * The standard Kubernetes conditions of the current attempt. For example, `kubectl wait --for=condition=Succeeded` waits until it has completed. If the run fails, that command waits until its timeout.
  */
 conditions?: {

@@ -12,11 +12,21 @@ export interface StepPod extends ObjectRef {
   uid: string;
   nodeId: string;
   hasEnded: boolean;
+  /** The name of an init container that ran out of memory. */
+  oomKilledInit?: string;
+}
+
+interface PodStatus {
+  phase?: string;
+  initContainerStatuses?: Array<{
+    name: string;
+    state?: { terminated?: { reason?: string } };
+  }>;
 }
 
 interface PodList {
   metadata?: { continue?: string };
-  items: Array<{ metadata: ObjectMeta; status?: { phase?: string } }>;
+  items: Array<{ metadata: ObjectMeta; status?: PodStatus }>;
 }
 
 /** The pods of a Workflow's steps, without Argo's helpers. */
@@ -41,11 +51,14 @@ export async function listStepPods(
         const { name, uid, annotations, ownerReferences } = metadata;
         const nodeId = annotations?.[NODE_ID_ANNOTATION];
         const hasEnded = ['Succeeded', 'Failed'].includes(status?.phase ?? '');
+        const oomKilledInit = status?.initContainerStatuses?.find(
+          ({ state }) => state?.terminated?.reason === 'OOMKilled',
+        )?.name;
         if (
           nodeId &&
           ownerReferences?.some(owner => owner.uid === workflow.uid)
         )
-          pods.push({ namespace, name, uid, nodeId, hasEnded });
+          pods.push({ namespace, name, uid, nodeId, hasEnded, oomKilledInit });
       }
       next = page.metadata?.continue;
     } while (next);

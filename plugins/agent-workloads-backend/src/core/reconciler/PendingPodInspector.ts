@@ -5,9 +5,12 @@ import {
   getLastEventTime,
   type KubeEvent,
 } from '../domain/argo/pods/KubeEvent';
+import type { CauseKind } from '../domain/argo/pods/causeKinds';
+import { INIT_KILLED_PATTERN } from '../domain/argo/pods/findFailureKind';
 import { findPendingCause } from '../domain/argo/pods/findPendingCause';
+import { findEndingStep } from '../domain/run/describeStepFailures';
 import type { Run } from '../domain/run/Run';
-import { listRunPods, type StepPod } from '../domain/run/stepLog';
+import { getLastTry, listRunPods, type StepPod } from '../domain/run/stepLog';
 import type { ObservedWorkload } from '../domain/workload/observed';
 import type { ClusterStore } from '../kube/ClusterStore';
 
@@ -20,7 +23,7 @@ const MAX_PODS = 3;
 const INSPECTION_TTL_MS = 4 * POLL_INTERVAL_MS;
 
 interface InspectorPorts {
-  store: Pick<ClusterStore, 'listEvents'>;
+  store: Pick<ClusterStore, 'listEvents' | 'listStepPods'>;
   logger: LoggerService;
 }
 
@@ -44,6 +47,8 @@ export class PendingPodInspector {
     { run, stage, stop, now: at }: ObservedWorkload,
     signal: AbortSignal,
   ): Promise<Pick<ObservedWorkload, 'run' | 'recheckPodsAt'>> {
+    if (run && stage === 'over')
+      return { run: await explainKilledInit(ports, run) };
     if (!run || stage !== 'running' || stop) return { run };
     const now = at.getTime();
     const pods = listRunPods({ workflowName: run.name, nodes: run.graph })
@@ -127,6 +132,32 @@ export class PendingPodInspector {
       this.#inspections.delete(key);
     }
   }
+}
+
+/** Only the pod says which init container ran out of memory. */
+async function explainKilledInit(
+  { store, logger }: InspectorPorts,
+  run: Run,
+): Promise<Run> {
+  const step = findEndingStep(run);
+  const node = step && run.nodes[getLastTry(step).id];
+  if (!node || !INIT_KILLED_PATTERN.test(node.message ?? '')) return run;
+  const pods = await store.listStepPods(run).catch(error => {
+    logger.warn('Failed to list the pods of a failed run', error);
+    return [];
+  });
+  const container = pods.find(pod => pod.nodeId === node.id)?.oomKilledInit;
+  if (!container) return run;
+  const blocked = {
+    kind: 'OutOfMemory' satisfies CauseKind,
+    container,
+    message: `The init container ${container} ran out of memory`,
+    suggestion: 'Raise its memory limit',
+  };
+  const graph = run.graph.map(one =>
+    one === step ? { ...one, blocked } : one,
+  );
+  return { ...run, graph };
 }
 
 /** Argo takes the pod of the failed attempt for the new one, but no longer follows it. A Stop would wait for the exit handler, whose name is taken too. */

@@ -1,6 +1,11 @@
 import type { KubeEvent } from '../domain/argo/pods/KubeEvent';
 import { NODE_IDS } from '../../testUtils';
-import { aCluster, launched } from '../../testUtils/reconcilerHarness';
+import {
+  aCluster,
+  launched,
+  runAgain,
+  workloadOf,
+} from '../../testUtils/reconcilerHarness';
 
 const QUOTA =
   'pods "competitors-1-scraper-1001" is forbidden: exceeded quota: small, requested: pods=1, used: pods=2, limited: pods=2';
@@ -11,13 +16,20 @@ async function aPendingStep() {
   cluster.store.put(launched());
   await cluster.settle();
   await cluster.clock.advance(60_000);
-  const says = async (message: string) => {
+  const says = async (
+    message: string,
+    phase: 'Pending' | 'Failed' = 'Pending',
+  ) => {
     const workflow = cluster.argo('scraping');
     const nodes = { ...workflow.status?.nodes };
     const scraper = nodes[NODE_IDS.scraper];
     if (!scraper) throw new Error('the run has no scraper');
-    nodes[scraper.id] = { ...scraper, phase: 'Pending', message };
-    cluster.store.put({ ...workflow, status: { ...workflow.status, nodes } });
+    nodes[scraper.id] = { ...scraper, phase, message };
+    const end = phase === 'Failed' && { phase };
+    cluster.store.put({
+      ...workflow,
+      status: { ...workflow.status, ...end, nodes },
+    });
     await cluster.settle();
   };
   await says('');
@@ -52,6 +64,31 @@ it('writes nothing while only numbers change', async () => {
   const before = [writes.length, events.length];
   await cluster.says(QUOTA.replace('used: pods=2', 'used: pods=3'));
   expect([writes.length, events.length]).toEqual(before);
+});
+
+it('names the cause after a stop, but not in the next attempt', async () => {
+  const cluster = await aPendingStep();
+  await cluster.says(QUOTA);
+  const workload = workloadOf(cluster);
+  cluster.store.put({
+    ...workload,
+    spec: { ...workload.spec, shutdown: 'Stop' },
+  });
+  await cluster.says('');
+  await cluster.says('workflow shutdown with strategy: Stop', 'Failed');
+  expect(cluster.status()).toMatchObject({
+    causeKind: 'QuotaExceeded',
+    message: expect.stringMatching(
+      /^The run stopped.*scraper couldn’t start: The quota small/,
+    ),
+  });
+  expect(cluster.condition('Succeeded')?.reason).toBe('Stopped');
+
+  cluster.store.put({ ...workloadOf(cluster), spec: workload.spec });
+  await runAgain(cluster);
+  await cluster.settle();
+  expect(cluster.status()?.attempt).toBe(2);
+  expect(cluster.status()?.causeKind).toBeUndefined();
 });
 
 describe('if Argo gives no reason', () => {

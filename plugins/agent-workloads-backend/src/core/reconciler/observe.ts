@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import {
   ANNOTATIONS,
   ARCHIVE_FINALIZER,
@@ -24,6 +25,10 @@ import { deriveLineage } from '../domain/workload/lineage';
 import { getConnection } from '../kube/namespaces/getConnection';
 import { readAttemptHistory } from '../storage/history/readAttemptHistory';
 import { findEarlierValues } from './findEarlierValues';
+import {
+  listStartProblems,
+  withStartProblems,
+} from '../domain/workload/stepCause';
 import { computeStage } from '../domain/workload/stage';
 import {
   getStopIntent,
@@ -265,10 +270,29 @@ export async function observe(
         : []),
     ],
   });
-  return {
-    ...observed,
-    ...(await gatherExternalState(ports, observed, signal)),
-  };
+  const gathered = await gatherExternalState(ports, observed, signal);
+  return recallStartProblems(archive, { ...observed, ...gathered });
+}
+
+/** The archive remembers why steps can't start, so that this outlasts their end, a restart and an older CRD. */
+async function recallStartProblems(
+  archive: ArchiveReader,
+  observed: ObservedWorkload,
+): Promise<ObservedWorkload> {
+  const { run, stage, stop, seals, attempt } = observed;
+  if (!run || run.nodesProblem || stage === 'ended') return observed;
+  // A run must stop even while the database is unavailable.
+  const record = await archive
+    .get({ ...seals.scope, attempt })
+    .catch(() => undefined);
+  if (!record) return observed;
+  const graph = withStartProblems(run.graph, record.nodes, {
+    includesPending: stage !== 'running' || stop !== undefined,
+  });
+  const [now, before] = [graph, record.nodes].map(listStartProblems);
+  const archiveIsBehind =
+    observed.archiveIsBehind || !isDeepStrictEqual(now, before);
+  return { ...observed, run: { ...run, graph }, archiveIsBehind };
 }
 
 function toTermsOptions({

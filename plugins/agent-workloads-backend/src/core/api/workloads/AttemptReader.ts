@@ -8,7 +8,8 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Workflow } from '../../domain/argo/types';
 import { planSteps } from '../../domain/pipeline/plannedSteps';
-import { withBlockedStep } from '../../domain/workload/blockedStep';
+import { findBlockedMessage } from '../../domain/workload/blockedStep';
+import { withStartProblems } from '../../domain/workload/stepCause';
 import { readWorkflow } from '../../domain/run/readWorkflow';
 import {
   getArchivedRequestKey,
@@ -140,7 +141,10 @@ export class AttemptReader {
     const { clusterUid, uid: workloadUid, workflow } = live;
     const isCurrent = attempt === live.attempt;
     if (isCurrent && workflow) {
-      if (live.kind.enforcesLimits)
+      // The archive has the reasons of blocked steps.
+      const mayBeBlocked =
+        live.status.phase === 'Failed' || findBlockedMessage(live.status);
+      if (live.kind.enforcesLimits && !mayBeBlocked)
         return buildLiveAttempt(live, workflow, attempt);
       const record = await this.#history.get({
         clusterUid,
@@ -278,7 +282,9 @@ function buildLiveAttempt(
       workflowUid: run.uid,
       ...toMessageField(run.nodesProblem ?? message ?? status?.message),
       archived: false,
-      nodes: withBlockedStep(run.graph, status ?? {}),
+      nodes: withStartProblems(run.graph, record?.nodes, {
+        includesPending: true,
+      }),
       ...(isFinalPhase(status?.phase ?? 'Pending') &&
         toFailuresField(run.graph, run.endedBy)),
     },

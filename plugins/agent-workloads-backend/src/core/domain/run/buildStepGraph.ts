@@ -10,6 +10,7 @@ import {
   findKnownPodProblem,
   findPodStartProblem,
 } from '../argo/pods/findPodStartProblem';
+import { INIT_KILLED_PATTERN } from '../argo/pods/findFailureKind';
 import { truncate } from '../text';
 import { groupBy } from '../groupBy';
 import { hasFailed } from '../argo/nodes/hasFailed';
@@ -234,6 +235,7 @@ function getNodeMessage(
 /** Why a step or try failed, in readable form. A traceback is reduced to its cause, because the log has the rest. */
 function describeStepFailure(rawMessage: string): string {
   const message = withoutTerminalCodes(rawMessage);
+  if (INIT_KILLED_PATTERN.test(message)) return 'An init container was killed';
   return (
     describePodRejection(message) ??
     describeMissingOutput(message) ??

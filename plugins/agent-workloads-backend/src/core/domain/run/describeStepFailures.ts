@@ -1,6 +1,7 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { formatStepNames } from '../formatStepNames';
 import { formatNodeTitle } from '../argo/nodes/formatNodeTitle';
+import { formatBlockedStep } from '../argo/pods/findPodStartProblem';
 import {
   formatExitHandler,
   isExitHandler,
@@ -18,17 +19,25 @@ const EXIT_CODE =
 
 type FailedRun = Pick<Run, 'name' | 'graph' | 'endedBy'>;
 
+/** The step that explains a run's failure: one that couldn't start, or else the last to fail. */
+export function findEndingStep(run: FailedRun): NodeView | undefined {
+  const { graph, endedBy } = run;
+  return (
+    graph.find(({ id, blocked }) => blocked && endedBy.includes(id)) ??
+    graph.find(({ id }) => id === endedBy[0])
+  );
+}
+
 /** Says which steps ended a run, and counts its other failures. Undefined if no step ended it. */
 export function describeEndingSteps(run: FailedRun): string | undefined {
-  const [lastId] = run.endedBy;
-  const last = run.graph.find(({ id }) => id === lastId);
+  const last = findEndingStep(run);
   if (!last) return undefined;
   const formatName = createNameFormatter(run);
   const failures = listStepFailures(run.graph, run.endedBy);
   const ending = failures.filter(({ effect }) => effect === 'EndedRun');
   const others = ending
     .flatMap(({ loop, nodeIds }) => (loop ? [] : nodeIds))
-    .filter(id => id !== lastId);
+    .filter(id => id !== last.id);
   const tolerated = failures.flatMap(({ effect, nodeIds }) =>
     effect === 'Tolerated' ? nodeIds : [],
   ).length;
@@ -50,7 +59,9 @@ export function describeEndingSteps(run: FailedRun): string | undefined {
 }
 
 /** `redactText` finds a quoted log by the words before the step's name, so only a message without one can omit them. */
-function describeStep(step: NodeView, name: string): string {
+export function describeStep(step: NodeView, name: string): string {
+  if (step.blocked)
+    return `Step ${name} couldn’t start: ${formatBlockedStep(step.blocked)}`;
   if (!step.message) return `${name} failed`;
   const [, code] = EXIT_CODE.exec(step.message) ?? [];
   if (code) return `${name} failed with exit code ${code}`;

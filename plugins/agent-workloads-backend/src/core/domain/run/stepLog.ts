@@ -91,6 +91,8 @@ export function listRunPods({
   );
 }
 
+export const getLastTry = (step: NodeView) => step.tries?.at(-1) ?? step;
+
 function hasPod({ type, phase }: NodeView): boolean {
   return type === 'Pod' && phase !== 'NotStarted' && phase !== 'Omitted';
 }

@@ -5,7 +5,6 @@ import {
   findBlockerOtherThanLock,
   findLastingBlocker,
   STEP_BLOCKED,
-  withBlockedStep,
 } from './blockedStep';
 
 const step = (
@@ -76,24 +75,10 @@ describe('the readers of the stored message', () => {
     expect(redactText(missing, { values: true, logs: false }, '…')).toBe(
       missing,
     );
-  });
-});
-
-describe('withBlockedStep', () => {
-  const status = statusOf('Step b can’t start: The Secret key does not exist');
-
-  it('adds what the status says to the step', () => {
-    const steps = [step('a', 'Succeeded'), step('b', 'Pending')];
-    expect(withBlockedStep(steps, status)).toEqual([
-      steps[0],
-      { ...steps[1], blocked: { message: 'The Secret key does not exist' } },
-    ]);
-  });
-
-  it.each([
-    ['has started since', step('b', 'Running')],
-    ['says more itself', step('b', 'Pending', { blocked })],
-  ])('adds nothing to a step that %s', (_, one) => {
-    expect(withBlockedStep([one], status)).toEqual([one]);
+    const ended = missing.replace('can’t', 'couldn’t');
+    expect(redactText(ended, { values: true, logs: false }, '…')).toBe(ended);
+    expect(redactText(ended, { values: false, logs: true }, '…')).toBe(
+      'Step b couldn’t start: …',
+    );
   });
 });

@@ -4,6 +4,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { INVALID_PROPOSAL_PREFIX } from './gates/invalidProposal';
 import type { Run } from '../run/Run';
+import { getLastTry } from '../run/stepLog';
 import { findLastingCause } from '../argo/pods/findLastingCause';
 import { formatBlockedStep } from '../argo/pods/findPodStartProblem';
 
@@ -12,20 +13,29 @@ export const STEP_BLOCKED = 'StepBlocked';
 
 const LOCK_WAIT_PATTERN = /can’t start: Waiting for .+ lock\b/;
 
-/** What the status says about the first step that can't start, or the first that needs a person. Undefined if all can start. */
+/** The first step that can't start, or the first that needs a person. Undefined if all can start. */
+export function findBlockedStep(
+  steps: readonly NodeView[],
+): NodeView | undefined {
+  const blocked = steps.filter(step => step.blocked && isPending(step));
+  return (
+    blocked.find(step => findLastingCause(formatBlocker(step))) ??
+    blocked.find(hasStartProblem) ??
+    blocked[0]
+  );
+}
+
+/** What the status says about {@link findBlockedStep}. */
 export function describeBlockedStep(
   steps: readonly NodeView[],
 ): string | undefined {
-  const messages = steps.flatMap(step =>
-    step.blocked && isPending(step)
-      ? `${formatBlockedPrefix(step)}${formatBlockedStep(step.blocked)}`
-      : [],
-  );
-  return (
-    messages.find(findLastingCause) ??
-    messages.find(message => !LOCK_WAIT_PATTERN.test(message)) ??
-    messages[0]
-  );
+  const step = findBlockedStep(steps);
+  return step && formatBlocker(step);
+}
+
+/** True if a step is or was blocked, and not just queued for a lock. */
+export function hasStartProblem(step: NodeView): boolean {
+  return Boolean(step.blocked) && !LOCK_WAIT_PATTERN.test(formatBlocker(step));
 }
 
 /** Argo starts no step until it has created the run's volume claims, and waits while a quota refuses them. */
@@ -86,28 +96,13 @@ export function findBlockedMessage({
   )?.message;
 }
 
-/** Adds to a step what only the status knows: the controller also reads the events of pods. */
-export function withBlockedStep(
-  steps: NodeView[],
-  status: Pick<AgentWorkloadStatus, 'conditions'>,
-): NodeView[] {
-  const text = findBlockedMessage(status);
-  const step = steps.find(
-    candidate =>
-      isPending(candidate) && text?.startsWith(formatBlockedPrefix(candidate)),
-  );
-  if (text === undefined || !step || step.blocked) return steps;
-  const blocked = { message: text.slice(formatBlockedPrefix(step).length) };
-  return steps.map(candidate =>
-    candidate === step ? { ...candidate, blocked } : candidate,
-  );
-}
-
 /** A step that Argo may retry counts as running while its last try is pending. */
-function isPending({ phase, tries }: NodeView): boolean {
-  return (tries?.at(-1)?.phase ?? phase) === 'Pending';
+export function isPending(step: NodeView): boolean {
+  return getLastTry(step).phase === 'Pending';
 }
 
-function formatBlockedPrefix({ displayName }: NodeView): string {
-  return `Step ${displayName} can’t start: `;
+function formatBlocker({ displayName, blocked }: NodeView): string {
+  return `Step ${displayName} can’t start: ${
+    blocked && formatBlockedStep(blocked)
+  }`;
 }

@@ -83,6 +83,7 @@ export function buildWorkloadStatus(
     // Only for kubectl, which can't derive it.
     state: standing,
     message: truncate(outcome.message, 1024),
+    causeKind: outcome.causeKind,
     conditions,
     gates,
   });

@@ -81,7 +81,7 @@ export interface ObservedWorkload {
   lookup: TemplateLookup;
   /** Gate records of an ended attempt, from the archive. */
   archivedGates?: WorkloadGate[];
-  /** True if the archive lacks decisions that the status has, or has other `pauses`. */
+  /** True if the archive lacks decisions that the status has, or has other `pauses` or blocked steps. */
   archiveIsBehind: boolean;
   pauses?: Pauses;
   /** Terms for the gates of this attempt, and where they are stricter than the workload's own. */

@@ -50,6 +50,7 @@ import {
 import { findQuorumWarning } from '../gate/quorumWarnings';
 import { findApproverWarning } from './gates/terms';
 import { DECISION_UNDONE, STEP_FAILED } from './standing';
+import { findStepCause } from './stepCause';
 import { findShortTimeWarning } from './launch/gateTimeWarnings';
 import { describePendingStop } from './describePendingStop';
 import { isStartGate } from '../run/start/startGateId';
@@ -59,6 +60,7 @@ import { describeReadOnly } from '../pipeline/connected/readOnly';
 export interface StatusSummary {
   message: string;
   conditions: NewCondition[];
+  causeKind?: string;
 }
 
 interface StatusSnapshot {
@@ -77,8 +79,11 @@ export function buildStatusSummary(
   const later = describeLaterFailures(observed, snapshot.gates, failure);
   const undone = describeUndoneDecision(observed, snapshot);
   const difference = [undone, later].filter(Boolean).join('. ');
+  const cause = observed.run
+    ? findStepCause(observed.run, failure)
+    : { kind: snapshot.status.causeKind };
   const addition =
-    difference ||
+    [cause.sentence, difference].filter(Boolean).join('. ') ||
     (snapshot.phase === 'Completed' &&
       observed.run &&
       describeToleratedSteps(observed.run));
@@ -105,6 +110,7 @@ export function buildStatusSummary(
   ];
   const mask = createStatusMask(observed.run);
   return {
+    causeKind: cause.kind,
     message: mask(
       addition ? `${message.replace(/\.$/, '')}. ${addition}` : message,
     ),

@@ -11,7 +11,7 @@ const QUOTED_VALUE =
   /: |(?:^| )(?=['"])| (?=\S+\/(?:Mutex|ConfigMap|Database)\/)/;
 /** A step's message can be the end of its log. Argo puts that after the exit code, and our messages after the step. */
 const QUOTED_LOG =
-  /^.*?(?:\bStep (?:(?!: ).)+(?<! can’t start)|\(exit code -?\d+\)|^The (?:step|run) failed)(?=: )/s;
+  /^.*?(?:\bStep (?:(?!: ).)+(?<! (?:can|couldn)’t start)|\(exit code -?\d+\)|^The (?:step|run) failed)(?=: )/s;
 
 /** How the message of a failed loop starts. It has a colon, but quotes nothing. */
 const FAILED_ITEMS = /^[-\w]+(?: \/ [-\w]+)*: \d+ of \d+ failed(?=\. |$)/;
