@@ -55,7 +55,7 @@ export async function notifyBlockedStep(
       topic: 'run-result',
       severity: 'high',
       title: formatNotificationTitle('A step can’t start', run),
-      description: toPublicText(run, blocker.message),
+      description: toPublicText(run, blocker.message, status),
     }),
   };
   // An entry with people isn't pruned, however long the step waits.

@@ -1,13 +1,33 @@
+import type { AgentWorkloadStatus } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { redactText } from '../../core/domain/run/masking/redactText';
 import { getArchivedKind } from '../../core/domain/run/runKind';
+import { describeCauseKind } from '../../core/domain/workload/stepCause';
 import type { AttemptRecord } from '../../core/storage/history/records';
 
-/** The permissions of a recipient are unknown, so a notification quotes no value or log of a connected run. */
-export function toPublicText(run: AttemptRecord, message: string): string {
-  const isPublic = !getArchivedKind(run).usesConnection;
-  return redactText(
-    message,
-    { values: isPublic, logs: isPublic },
-    'open the run for details',
-  );
+/** A message about these that quotes nothing needs no addition. */
+const SELF_EXPLAINING_KINDS = ['ExitCode', 'MissingTemplate'];
+
+/**
+ * The permissions of a recipient are unknown, so a notification quotes no value or log of a connected run. If `message`
+ * says why the run failed or a step is blocked, the kind of cause takes their place.
+ */
+export function toPublicText(
+  run: AttemptRecord,
+  message: string,
+  status: AgentWorkloadStatus = run.status,
+): string {
+  if (!getArchivedKind(run).usesConnection) return message;
+  // An older CRD drops the kind from a live status.
+  const source = status.causeKind ? status : run.status;
+  const isAboutCause =
+    status.phase === 'Failed'
+      ? message === status.message
+      : message.startsWith('Step ');
+  const kind = isAboutCause ? describeCauseKind(source) : undefined;
+  const hint = kind ?? 'open the run for details';
+  const text = redactText(message, { values: false, logs: false }, hint);
+  const isClear =
+    text.endsWith(hint) ||
+    SELF_EXPLAINING_KINDS.includes(source.causeKind ?? '');
+  return kind && !isClear ? `${text} (${kind})` : text;
 }
