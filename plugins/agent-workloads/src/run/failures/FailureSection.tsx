@@ -20,6 +20,7 @@ import { isRetrySuggested } from '../controls';
 import { listContainers } from '../logs/logSteps';
 import { LogTail } from '../logs/LogTail';
 import { RetryDialog } from '../RetryDialog';
+import { BlockedText } from '../steps/BlockedText';
 import { useSelection } from '../useAttemptParams';
 import {
   findFailure,
@@ -60,7 +61,10 @@ export const FailureSection = (props: {
   const [isRetrying, setRetrying] = useState(false);
   const hasFailed = hasFailureCard(record);
   const steps = view ? listShownFailures(view) : [];
-  const step = steps.find(({ id }) => id === selected) ?? steps[0];
+  const step =
+    steps.find(({ id }) => id === selected) ??
+    steps.find(({ blocked }) => blocked) ??
+    steps[0];
   if (!step && !hasFailed) return null;
   const runMessage =
     hasFailed && !(step && isOnlyAboutSteps(record))
@@ -137,6 +141,13 @@ export const FailureSection = (props: {
             {step.message}
           </Notice>
         )}
+        {step?.blocked &&
+          !isInPanel &&
+          !runMessage?.includes(step.blocked.message) && (
+            <Notice severity="warning">
+              <BlockedText blocked={step.blocked} />
+            </Notice>
+          )}
         {view && hasLog && !isInPanel && (
           <LogTail
             logRef={{

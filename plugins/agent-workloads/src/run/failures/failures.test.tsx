@@ -67,6 +67,20 @@ it('opens the step that the backend blames, and keeps another choice across tabs
   await screen.findByRole('region', { name: 'eu failed' });
 });
 
+it('says why a step never started, and shows the log of its init container', async () => {
+  const blocked = { message: 'clone ran out of memory', container: 'clone' };
+  mockAttempt({
+    nodes: [aStep('us'), aStep('eu', { blocked })],
+    failures: [{ effect: 'EndedRun', nodeIds: ['us', 'eu'] }],
+  });
+  const outsideRun = anOutsideRun({ gate: { state: 'Approved' } });
+  Object.assign(outsideRun.workload, { phase: 'Failed', state: 'Failed' });
+  await renderPages(`${OUTSIDE_RUN}/overview`, { outsideRun });
+  const card = await screen.findByRole('region', { name: 'eu failed' });
+  expect(card).toHaveTextContent(blocked.message);
+  await waitFor(() => expect(card).toHaveTextContent('log of eu in clone'));
+});
+
 it('tells of a failure in one card, with one Retry', async () => {
   const nodeIds = ['validate(3:a)', 'validate(7:b)'];
   mockAttempt({

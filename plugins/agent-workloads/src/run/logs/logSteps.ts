@@ -37,7 +37,7 @@ export function findDefaultStep(
   );
 }
 
-/** The containers of a step's pod, starting with its own. Those of a container set that failed come first. */
+/** The containers of a step's pod, starting with its own. A failed init container, or those of a container set that failed, come first. */
 export function listContainers(
   step: NodeView,
   nodes: readonly NodeView[],
@@ -53,7 +53,8 @@ export function listContainers(
   // An older archive doesn't have the pod.
   const usual =
     names.length > 0 ? ARGO_CONTAINERS : ['main', ...ARGO_CONTAINERS];
-  return [...new Set([...names, ...(listed.length > 0 ? listed : usual)])];
+  const all = [...names, ...(listed.length > 0 ? listed : usual)];
+  return [...new Set([step.blocked?.container ?? [], all].flat())];
 }
 
 /** The selected step if it is active, or else the first active one. */
