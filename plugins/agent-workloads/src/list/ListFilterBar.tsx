@@ -7,7 +7,6 @@ import useMediaQuery from '@material-ui/core/useMediaQuery';
 import CloseIcon from '@material-ui/icons/Close';
 import FilterListIcon from '@material-ui/icons/FilterList';
 import ToggleButton from '@material-ui/lab/ToggleButton';
-import ToggleButtonGroup from '@material-ui/lab/ToggleButtonGroup';
 import { ButtonRow } from '../shared/components/ButtonRow';
 import { ControlBar } from '../shared/components/ControlBar';
 import {
@@ -25,6 +24,7 @@ import {
 import { FormField } from '../form/FormField';
 import { LaunchedFields } from './LaunchedFields';
 import { SearchField } from '../shared/components/SearchField';
+import { Toggle, useToggleStyles } from '../shared/components/Toggle';
 import { useText } from '../shared/hooks/useText';
 
 // Its autocomplete is a fifth of the list's code.
@@ -48,12 +48,6 @@ const useStyles = makeStyles(theme => ({
   },
   name: { textTransform: 'none', overflowWrap: 'anywhere' },
   end: { marginLeft: 'auto' },
-  toggle: {
-    textTransform: 'none',
-    padding: theme.spacing(0.5, 2),
-    color: theme.palette.text.secondary,
-    '&.Mui-selected': { color: theme.palette.text.primary, fontWeight: 700 },
-  },
 }));
 
 type Props = {
@@ -68,6 +62,7 @@ export const ListFilterBar = (props: Props) => {
   const { filters, onChange, onlyWaiting } = props;
   const t = useText();
   const classes = useStyles();
+  const { toggle } = useToggleStyles();
   // Without `noSsr` the first render is that of a wide screen, which would open the filters.
   const isPhone = useMediaQuery<Theme>(theme => theme.breakpoints.down('xs'), {
     noSsr: true,
@@ -103,7 +98,7 @@ export const ListFilterBar = (props: Props) => {
         <ToggleButton
           size="small"
           value="startedByMe"
-          className={classes.toggle}
+          className={toggle}
           selected={filters.startedByMe === true}
           onChange={() =>
             onChange(
@@ -131,7 +126,13 @@ export const ListFilterBar = (props: Props) => {
       )}
       {!onlyWaiting && (!isPhone || open || filters.archived) && (
         <div className={classes.end}>
-          <HistoryToggle filters={filters} onChange={onChange} />
+          <Toggle
+            label={t('list.filter.show')}
+            off={t('list.filter.live')}
+            on={t('list.filter.archived')}
+            value={filters.archived}
+            onChange={archived => onChange(withHistory(filters, archived))}
+          />
         </div>
       )}
       {open && <Fields {...props} />}
@@ -237,30 +238,5 @@ function Select<T extends string>(props: {
         )
       }
     />
-  );
-}
-
-function HistoryToggle({ filters, onChange }: Props) {
-  const t = useText();
-  const classes = useStyles();
-  return (
-    <ToggleButtonGroup
-      exclusive
-      size="small"
-      value={filters.archived}
-      aria-label={t('list.filter.show')}
-      onChange={(_, archived: boolean | null) => {
-        if (archived !== null) {
-          onChange(withHistory(filters, archived));
-        }
-      }}
-    >
-      <ToggleButton value={false} className={classes.toggle}>
-        {t('list.filter.live')}
-      </ToggleButton>
-      <ToggleButton value className={classes.toggle}>
-        {t('list.filter.archived')}
-      </ToggleButton>
-    </ToggleButtonGroup>
   );
 }
