@@ -3,7 +3,13 @@ import type { ReactNode } from 'react';
 import { ButtonRow } from '../shared/components/ButtonRow';
 import { TitleLink } from '../shared/components/TitleLink';
 
-type FrameProps = { start?: ReactNode; end: ReactNode; children?: ReactNode };
+type FrameProps = {
+  start?: ReactNode;
+  end: ReactNode;
+  /** Has the full width in every row. */
+  footer?: ReactNode;
+  children?: ReactNode;
+};
 
 /** An item of a `DividedList`, for content that has its own title. */
 export const ListRowFrame = (props: FrameProps) => (
@@ -15,6 +21,7 @@ export const ListRowFrame = (props: FrameProps) => (
     >
       <div style={{ flex: '1 1 240px', minWidth: 0 }}>{props.children}</div>
       {props.end}
+      {props.footer && <div style={{ width: '100%' }}>{props.footer}</div>}
     </ButtonRow>
   </li>
 );

@@ -4,6 +4,7 @@ import { RelativeTime } from '../shared/components/Times';
 import { getRunDate } from '../shared/getRunDate';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
+import { DurationBar } from './DurationBar';
 import { findRowValues } from './findRowValues';
 import { formatLauncher } from './formatLauncher';
 import { ListRow, ListRowFrame } from './ListRow';
@@ -22,12 +23,17 @@ export const RunList = ({
   batches,
   inset,
   search,
+  hidesLauncher,
+  longest,
 }: {
   runs: readonly WorkloadSummary[];
   batches?: BatchCounts;
   inset?: boolean;
   /** The text that found the runs. */
   search?: string;
+  hidesLauncher?: boolean;
+  /** If set, each run has a bar for its duration, which is full at these milliseconds. */
+  longest?: number;
 }) => {
   const t = useText();
   const links = useLinks();
@@ -50,13 +56,14 @@ export const RunList = ({
           <ListRowFrame
             key={getRunKey(run)}
             end={<RunState run={run} links={links} />}
+            footer={longest && <DurationBar run={run} longest={longest} />}
           >
             <RunLines
               run={run}
               values={valuesByRun.get(run)}
               facts={[
                 <RelativeTime at={getRunDate(run)} short />,
-                formatLauncher(t, run),
+                !hidesLauncher && formatLauncher(t, run),
                 getId(run),
               ]}
               note={<RunProblem run={run} />}

@@ -14,6 +14,7 @@ import { DEFAULT_SORT, type ListSort, toggleSort } from './listFilters';
 import { RowCheckbox, type Selection } from '../shared/components/RowCheckbox';
 import { type BatchCounts, BatchStates, findBatch } from './BatchStates';
 import { isFolded } from './CronRuns';
+import { DurationBar, findLongestDuration } from './DurationBar';
 import { findRowValues } from './findRowValues';
 import { formatLauncher } from './formatLauncher';
 import { formatPipeline } from './formatPipeline';
@@ -41,6 +42,9 @@ export const WorkloadTable = (props: {
   /** If set, each batch is shown as a single row. */
   batches?: BatchCounts;
   hidesPipeline?: boolean;
+  hidesLauncher?: boolean;
+  /** Shows each duration as a bar, for the runs of one job or pipeline. */
+  comparesDurations?: boolean;
   /** The text that found the workloads. */
   search?: string;
   sort?: ListSort;
@@ -51,9 +55,19 @@ export const WorkloadTable = (props: {
   const t = useText();
   const links = useLinks();
   const hasSeveralOwners = useHasSeveralOwners(workloads);
+  const longest = props.comparesDurations
+    ? findLongestDuration(workloads)
+    : undefined;
   if (useIsNarrow())
     return (
-      <RunList runs={workloads} batches={batches} search={props.search} inset />
+      <RunList
+        runs={workloads}
+        batches={batches}
+        search={props.search}
+        hidesLauncher={props.hidesLauncher}
+        longest={longest}
+        inset
+      />
     );
 
   const isSingle = (run: WorkloadSummary) => !findBatch(run, batches);
@@ -106,7 +120,7 @@ export const WorkloadTable = (props: {
             run={run}
             values={valuesByRun.get(run)}
             facts={[
-              formatLauncher(t, run),
+              !props.hidesLauncher && formatLauncher(t, run),
               run.attempt > 1 &&
                 t('list.attempt', { attempt: String(run.attempt) }),
               !props.hidesPipeline && formatPipeline(run),
@@ -136,11 +150,11 @@ export const WorkloadTable = (props: {
     ...(showsOwner ? [ownerColumn] : []),
     {
       ...heading('launched'),
-      width: 152,
+      width: longest ? 120 : 152,
       render: ({ startedAt, finishedAt, batch, ...run }) => (
         <>
           <RelativeTime at={getRunDate(run)} before={finishedAt} short />
-          {startedAt && finishedAt && !(batch && batches) && (
+          {startedAt && finishedAt && !longest && !(batch && batches) && (
             <Muted as="div">
               {t('list.took', {
                 duration: <Elapsed from={startedAt} to={finishedAt} />,
@@ -151,6 +165,12 @@ export const WorkloadTable = (props: {
       ),
     },
   ];
+  if (longest)
+    columns.push({
+      title: t('list.column.duration'),
+      width: '24%',
+      render: run => <DurationBar run={run} longest={longest} />,
+    });
   if (selection)
     columns.unshift({
       width: 52,
@@ -182,12 +202,13 @@ export const WorkloadTable = (props: {
         t,
         links,
         showsOwner,
+        longest,
         getId(run),
         JSON.stringify([...(valuesByRun.get(run) ?? [])]),
         selection?.chosen,
         run.batch && batches,
       ]}
-      rowHeight={64}
+      rowHeight={longest ? 48 : 64}
     />
   );
 };

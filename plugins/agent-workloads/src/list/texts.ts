@@ -64,6 +64,7 @@ export const listMessages = {
     owner: 'Owner',
     state: 'State',
     launched: 'Started',
+    duration: 'Duration',
   },
   sortById: 'Sort by ID',
   waitingFor: 'Waiting for {{approver}}',
