@@ -9,6 +9,7 @@ import {
   type EnvironmentView,
   type Gap,
   type GateDossier,
+  type JobView,
   type LaunchRequest,
   type ManifestRequest,
   type ManifestResult,
@@ -38,6 +39,7 @@ import {
   WAITING,
 } from './examples';
 import { foldCronRuns } from './jobRuns';
+import { hasProblem, toCronJob, toScheduleJob } from './jobs';
 import type { OutsideRun } from './outsideRun';
 import { queryPipelines } from './queryPipelines';
 
@@ -55,6 +57,8 @@ export type Changes = {
   pipelines?: PipelineView[];
   schedules?: ScheduleView[];
   cronWorkflows?: CronWorkflowView[];
+  /** They replace the jobs that the schedules and CronWorkflows of the same names would be. */
+  jobs?: JobView[];
   /** What the backend finds for an entity. */
   entity?: Partial<EntityWorkloads>;
   /** What the lists of environments and pipelines may miss. */
@@ -228,13 +232,8 @@ class Answers {
           .map(ref => this.#preview(ref)),
       };
     const { cronWorkflows = [] } = this.#changes;
-    if (path === '/cron-workflows')
-      return {
-        ...pageOf(cronWorkflows, query),
-        problemCount: cronWorkflows.filter(each => each.problem).length,
-      };
+    if (subject === 'jobs') return this.#jobs(path, query);
     if (subject === 'cron-workflows') return named(cronWorkflows, path);
-    if (path === '/schedules') return pageOf(this.#schedules, query);
     if (subject === 'schedules') return named(this.#schedules, path);
     if (part === 'attempts') return this.#ofAttempt(path, query);
     if (subject === 'workloads' && part === undefined && path.split('/')[3])
@@ -255,6 +254,23 @@ class Answers {
     return answerOf(`GET ${operation}`, Date.now());
   }
 
+  #jobs(path: string, query: URLSearchParams): unknown {
+    const { jobs = [], cronWorkflows = [] } = this.#changes;
+    const others = [
+      ...this.#schedules.map(toScheduleJob),
+      ...cronWorkflows.map(toCronJob),
+    ].filter(job => jobs.every(({ name }) => name !== job.name));
+    const all = [...jobs, ...others];
+    if (path !== '/jobs')
+      return named(
+        all.filter(({ kind }) => kind === path.split('/')[4]),
+        path,
+      );
+    const listed = all.filter(({ kind }) => kind !== 'Template');
+    const problemCount = listed.filter(hasProblem).length;
+    return { ...pageOf(listed, query), problemCount };
+  }
+
   #list(query: URLSearchParams): unknown {
     const { counts } = answerOf<{ counts: object }>('GET /workloads');
     const isMine = ({ gates }: WorkloadDetail) =>
@@ -263,11 +279,17 @@ class Answers {
     const mine = query.get('waitingForMe');
     const schedule = query.get('schedule');
     const cron = query.get('cronWorkflow');
-    const isOnlyWaiting = query.getAll('state').join() === 'Suspended';
-    const found = this.#workloads.filter(
+    const states = query.getAll('state');
+    // Most examples are runs of one pipeline, and stand in for those of any other.
+    const ofPipeline = this.#workloads.filter(
+      each => each.pipeline.name === query.get('pipeline'),
+    );
+    const found = (ofPipeline.length > 0 ? ofPipeline : this.#workloads).filter(
       each =>
         each.archived === archived &&
-        (!isOnlyWaiting || each.state === 'Suspended') &&
+        (states.length === 0 || states.includes(each.state)) &&
+        (!query.has('gateless') ||
+          Boolean(each.external && each.gateHistory.length === 0)) &&
         (cron === null || each.external?.cronWorkflow === cron) &&
         (schedule === null || each.name.startsWith(`${schedule}-`)) &&
         (mine === null || String(isMine(each)) === mine),

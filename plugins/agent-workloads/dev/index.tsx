@@ -10,7 +10,7 @@ import plugin from '../src/alpha';
 import { agentWorkloadsApiRef } from '../src/api';
 import { allWorkloads } from './examples';
 import { listJobRuns } from './jobRuns';
-import { allCronWorkflows } from './cronWorkflows';
+import { allCronWorkflows, allJobs, listSlowingRuns } from './jobs';
 import { RecordedPortal } from './RecordedPortal';
 import { signedIn } from './signedIn';
 import { anOutsideRun } from './outsideRun';
@@ -29,9 +29,12 @@ const recordedPortal = createFrontendModule({
               workloads: [
                 ...allWorkloads(Date.now()),
                 ...listJobRuns(Date.now()),
+                ...listSlowingRuns('export', 1000),
+                ...listSlowingRuns('resize-images', 30, 'Template'),
               ],
               outsideRun: anOutsideRun(),
               cronWorkflows: allCronWorkflows(),
+              jobs: allJobs(),
             }),
         }),
     }),

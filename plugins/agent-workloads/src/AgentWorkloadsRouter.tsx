@@ -1,3 +1,4 @@
+import type { JobRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { type ComponentType, lazy, Suspense, type JSX } from 'react';
 import {
   Outlet,
@@ -50,6 +51,12 @@ const loadWorkloadPage = () =>
   import('./run/WorkloadPage').then(m => m.WorkloadPage);
 const workloadPage = lazyPage(loadWorkloadPage);
 
+const jobPage = (kind: JobRef['kind']) =>
+  lazyPage(async () => {
+    const { JobPage } = await import('./schedules/JobPage');
+    return () => <JobPage kind={kind} />;
+  });
+
 const PAGES = {
   '/launch': lazyPage(async () => {
     const { LaunchPage } = await import('./launch/LaunchPage');
@@ -84,12 +91,9 @@ const PAGES = {
   '/pipelines/:cluster/:namespace/:name/:tab': lazyPage(() =>
     import('./pipelines/PipelinePage').then(m => m.PipelinePage),
   ),
-  '/schedules/:cluster/:namespace/:name': lazyPage(() =>
-    import('./schedules/SchedulePage').then(m => m.SchedulePage),
-  ),
-  '/cron-workflows/:cluster/:namespace/:name': lazyPage(() =>
-    import('./schedules/CronWorkflowPage').then(m => m.CronWorkflowPage),
-  ),
+  '/schedules/:cluster/:namespace/:name': jobPage('Schedule'),
+  '/cron-workflows/:cluster/:namespace/:name': jobPage('CronWorkflow'),
+  '/templates/:cluster/:namespace/:name': jobPage('Template'),
   [APPROVAL_PATH]: workloadPage,
   '/:cluster/:namespace/:name/*': workloadPage,
   '*': <UnknownPage />,

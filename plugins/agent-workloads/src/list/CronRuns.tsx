@@ -18,14 +18,15 @@ export const CronRuns = ({ run }: { run: WorkloadSummary }) => {
   const isActive = run.state === 'Pending' || run.state === 'Running';
   const olderActive = active - (isActive ? 1 : 0);
   const locale = t('common.locale');
+  const { cluster, namespace } = run;
+  const archived = run.archived ? 'true' : undefined;
+  const { cronWorkflow } = external;
+  const to = links.workloads({ cluster, namespace, cronWorkflow, archived });
   return (
     <RowFacts
       as="span"
       items={[
-        <Link
-          to={links.cronWorkflowRuns(run, external.cronWorkflow)}
-          underline="always"
-        >
+        <Link to={to} underline="always">
           {t('list.cron.runs', { number: total.toLocaleString(locale) })}
         </Link>,
         olderActive > 0 && (

@@ -39,7 +39,7 @@ it.each([
     "a user whose schedules can't be read",
     {
       pipelines: [REFUSED],
-      answers: new Map([['/schedules', { items: [], incomplete: [{}] }]]),
+      answers: new Map([['/jobs', { items: [], incomplete: [{}] }]]),
     },
     ['Schedules', 'Pipelines'],
   ],

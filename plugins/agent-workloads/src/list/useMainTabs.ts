@@ -1,7 +1,7 @@
 import type {
   AgentWorkloadsApi,
+  ListJobsQuery,
   ListPipelinesQuery,
-  ListSchedulesQuery,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useLiveQuery } from '../shared/hooks/useServerQuery';
 
@@ -29,15 +29,10 @@ export const mayHaveItems = (list: {
 /** CronWorkflows count too. */
 export async function mayHaveSchedules(
   api: AgentWorkloadsApi,
-  scope: Pick<ListSchedulesQuery, 'cluster' | 'namespace' | 'pipeline'>,
+  scope: Pick<ListJobsQuery, 'cluster' | 'namespace' | 'pipeline'>,
   options: { signal: AbortSignal },
 ): Promise<boolean> {
-  const query = { ...scope, limit: 1 };
-  const lists = await Promise.all([
-    api.listSchedules(query, options),
-    api.listCronWorkflows(query, options),
-  ]);
-  return lists.some(mayHaveItems);
+  return mayHaveItems(await api.listJobs({ ...scope, limit: 1 }, options));
 }
 
 /** The tabs on which the user can see or create something, and the open one. */

@@ -60,12 +60,7 @@ export function ActiveRuns(props: Props) {
       {findActivity(props)?.active.map(({ state, count }) => (
         <Link
           key={state}
-          to={`${links.workloads()}?${new URLSearchParams({
-            cluster,
-            namespace,
-            pipeline,
-            state,
-          })}`}
+          to={links.workloads({ cluster, namespace, pipeline, state })}
           style={{ display: 'flex' }}
         >
           <StatusLabel tone={getRunTone({ state: 'Running', standing: state })}>

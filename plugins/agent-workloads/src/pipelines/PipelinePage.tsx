@@ -3,8 +3,9 @@ import { useState } from 'react';
 import { useParams } from 'react-router-dom';
 import { canLaunch } from '../shared/canLaunch';
 import { PolicyTab } from '../policies/PolicyTab';
+import { JobNotice } from '../schedules/JobNotice';
 import { ScheduleList } from '../schedules/ScheduleList';
-import { usePagedRuns } from '../schedules/useSchedules';
+import { useJob, usePagedRuns } from '../schedules/useSchedules';
 import { StopBanner } from '../stop/StopBanner';
 import { PipelineActions } from './PipelineActions';
 import { PipelineRuns } from './PipelineRuns';
@@ -46,6 +47,8 @@ export const PipelinePage = () => {
   const isRemoved = removedKey === key;
   // The backend's cache can list a removed pipeline for another moment.
   const pipeline = isRemoved ? null : query.data;
+  const isConnected = Boolean(pipeline?.connected);
+  const job = useJob({ ...ref, kind: 'Template' }, isConnected).data;
   const value = TABS.find(each => each === tab) ?? 'runs';
   const showsSchedules = useShowsSchedules(ref);
   const isUsable: Record<Tab, boolean> = {
@@ -94,7 +97,12 @@ export const PipelinePage = () => {
         value={value}
         getLabel={each => t(TITLES[each])}
         getLink={each => links.pipeline(ref, each)}
-        notices={<StopBanner target={{ ...ref, pipeline: ref }} />}
+        notices={
+          <>
+            <StopBanner target={{ ...ref, pipeline: ref }} />
+            {job && <JobNotice job={job} />}
+          </>
+        }
       >
         <TabContent key={key} {...ref} tab={value} />
       </LinkTabs>
@@ -110,7 +118,7 @@ function MissingNotice(ref: PipelineRef) {
   );
   const { cluster, namespace, name } = ref;
   // Only its runs may tell that an unlisted template exists.
-  const runs = usePagedRuns({ cluster, namespace, pipeline: name }, undefined);
+  const runs = usePagedRuns({ cluster, namespace, pipeline: name });
   const isUnlisted = runs.data?.items.some(run => run.connection);
   if (gaps.length === 0 && !runs.data && !runs.error) return null;
   return gaps.length > 0 ? (

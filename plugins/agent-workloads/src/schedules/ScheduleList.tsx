@@ -1,4 +1,7 @@
-import type { ListSchedulesQuery } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  Gap,
+  ListJobsQuery,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ReactNode } from 'react';
 import Button from '@material-ui/core/Button';
 import Paper from '@material-ui/core/Paper';
@@ -7,20 +10,21 @@ import { Await } from '../shared/components/Await';
 import { ControlBar } from '../shared/components/ControlBar';
 import { GapNotice } from '../shared/components/GapNotice';
 import { EmptyState } from '../shared/components/EmptyState';
+import { Muted } from '../shared/components/Muted';
 import { Pager } from '../shared/components/Pager';
 import { StatusLabel } from '../shared/components/StatusLabel';
-import { CronWorkflowList } from './CronWorkflowList';
-import { ScheduleTable } from './ScheduleTable';
+import { JobTable } from './JobTable';
 import { SearchField } from '../shared/components/SearchField';
+import { formatGapPlaces } from '../shared/format/formatGapPlaces';
 import { useText } from '../shared/hooks/useText';
 import { useCursorPagination } from '../shared/hooks/useCursorPagination';
-import { useCronWorkflows, useSchedules } from './useSchedules';
+import { useJobs } from './useSchedules';
 
 const PAGE_SIZE = 25;
 
-/** The schedules, and below them the CronWorkflows. The URL has the search and both pages. */
+/** The schedules and CronWorkflows, those with a problem first. The URL has the search and the page. */
 export const ScheduleList = (props: {
-  scope?: Pick<ListSchedulesQuery, 'cluster' | 'namespace' | 'pipeline'>;
+  scope?: Pick<ListJobsQuery, 'cluster' | 'namespace' | 'pipeline'>;
   /** Offered if there are no schedules. */
   emptyAction: ReactNode;
 }) => {
@@ -28,29 +32,24 @@ export const ScheduleList = (props: {
   const [params, setParams] = useSearchParams();
   const q = params.get('q') ?? '';
   const cursor = params.get('cursor') ?? undefined;
-  const cronCursor = params.get('cronCursor') ?? undefined;
-  const setQuery = (next: {
-    q?: string;
-    cursor?: string;
-    cronCursor?: string;
-  }) =>
+  const setQuery = (next: { q?: string; cursor?: string }) =>
     setParams(
       Object.entries(next).filter((entry): entry is [string, string] =>
         Boolean(entry[1]),
       ),
     );
-  const filter = { ...props.scope, q: q || undefined, limit: PAGE_SIZE };
-  const query = useSchedules({ ...filter, cursor });
-  const crons = useCronWorkflows({ ...filter, cursor: cronCursor });
-  const pagination = useCursorPagination({ q, cursor, cronCursor }, setQuery);
-  const cronPagination = useCursorPagination({ cursor: cronCursor }, page =>
-    setQuery({ q, cursor, cronCursor: page.cursor }),
-  );
-  const problemCount = crons.data?.problemCount ?? 0;
+  const query = useJobs({
+    ...props.scope,
+    q: q || undefined,
+    cursor,
+    limit: PAGE_SIZE,
+  });
+  const pagination = useCursorPagination({ q, cursor }, setQuery);
+  const { problemCount = 0, incomplete = [] } = query.data ?? {};
   const noneText = q ? 'noMatch' : 'empty';
-  // Only a complete list of CronWorkflows proves that there is nothing.
-  const noneTitle = crons.data?.incomplete?.length ? 'incomplete' : noneText;
-  const none = crons.data?.total === 0 && (
+  // Only a complete list proves that there is nothing.
+  const noneTitle = incomplete.length > 0 ? 'incomplete' : noneText;
+  const none = (
     <EmptyState
       title={t(`schedule.${noneTitle}.title`)}
       text={t(`schedule.${noneText}.text`)}
@@ -75,16 +74,16 @@ export const ScheduleList = (props: {
         />
         {problemCount > 0 && (
           <StatusLabel tone="failed" plain sentence>
-            {t('schedule.cron.problems', { count: problemCount })}
+            {t('schedule.problems', { count: problemCount })}
           </StatusLabel>
         )}
       </ControlBar>
+      <Gaps gaps={incomplete} />
       <Await query={query} errorTitle={t('schedule.failed')} skeleton={384}>
-        {({ items, total, nextCursor, incomplete = [] }) =>
-          items.length > 0 || cursor || incomplete.length > 0 ? (
+        {({ items, total, nextCursor }) =>
+          items.length > 0 || cursor ? (
             <>
-              <GapNotice title={t('fields.gaps')} gaps={incomplete} />
-              <ScheduleTable schedules={items} />
+              <JobTable jobs={items} />
               <Pager
                 total={t('schedule.total', { count: total })}
                 pagination={pagination}
@@ -96,9 +95,24 @@ export const ScheduleList = (props: {
           )
         }
       </Await>
-      <Await query={crons} errorTitle={t('schedule.cron.failed')} skeleton={64}>
-        {page => <CronWorkflowList page={page} pagination={cronPagination} />}
-      </Await>
     </Paper>
   );
 };
+
+/** An older role can't read CronWorkflows in any namespace, and breaks nothing else. So only a whole cluster gets a warning. */
+function Gaps({ gaps }: { gaps: readonly Gap[] }) {
+  const t = useText();
+  const namespaces = gaps.filter(gap => gap.namespace);
+  const clusters = gaps.filter(gap => !gap.namespace);
+  const places = formatGapPlaces(t, namespaces);
+  return (
+    <>
+      <GapNotice title={t('fields.gaps')} gaps={clusters} />
+      {namespaces[0] && (
+        <Muted as="p" style={{ margin: '12px 16px' }}>
+          {t('schedule.unreadable', { places })} {namespaces[0].message}
+        </Muted>
+      )}
+    </>
+  );
+}

@@ -19,7 +19,7 @@ describe('SchedulePage', () => {
     const times = within(next).getAllByRole('listitem');
     expect(times).toHaveLength(5);
     expect(times[0]).toHaveTextContent(/^Mon, .*06:00/);
-    await screen.findByText('No runs yet.');
+    await screen.findByText('No recorded runs.');
     await expectNoA11yProblems(container);
   });
 

@@ -1,31 +1,58 @@
 import { screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { aSchedule } from '../../dev/examples';
+import { allJobs } from '../../dev/jobs';
 import { expectNoA11yProblems, renderPages } from '../__testUtils__';
 
 const NOW = Date.parse('2026-12-01T12:00:00Z');
 
 describe('SchedulesPage', () => {
-  it('shows when each schedule launches, and its state', async () => {
+  it('shows schedules and CronWorkflows in one table, with their states', async () => {
     const timing = { schedule: '*/30 6-18 * * 1-5' };
     const { container } = await renderPages('/schedules', {
+      jobs: allJobs(),
       schedules: [
         aSchedule(NOW, { timing: { schedule: '0 6 * * 1' } }),
         aSchedule(NOW, { name: 'often', timing }),
-        aSchedule(NOW, { name: 'off', timing: { ...timing, suspend: true } }),
-        aSchedule(NOW, { name: 'broken', problem: 'It was not found.' }),
       ],
     });
-    const row = async (name: RegExp) => screen.findByRole('row', { name });
-    expect(await row(/weekly-prices/)).toHaveTextContent(
-      /Active.*Every Monday at 6:00/,
+    await screen.findByRole('table');
+    const rows = screen.getAllByRole('row').slice(1);
+    expect(rows.map(row => row.textContent)).toEqual(
+      [
+        /^backupCronWorkflow · infraCan’t start.*doesn't exist/,
+        /^invoices.*Overdue.*has started no run/,
+        /^sync.*Stuck18 running/,
+        /^export.*Failing.*out of memory.*Every hour; Every Monday.*normally UTC.*Failed/,
+        /^cleanup.*Healthy.*next run/,
+        /^heartbeat.*Not checked.*excludedRuns.*@every 90s.*Not recorded/,
+        /^migration.*Stopped/,
+        /^reindex.*Suspended/,
+        /^tax-report.*No result yet/,
+        /Schedule.*weekly-prices.*Every Monday at 6:00.*UTC/,
+        /often.*Every 30 minutes, between 06:00.* Monday through Friday/,
+      ].map(pattern => expect.stringMatching(pattern)),
     );
-    expect(await row(/often/)).toHaveTextContent(
-      /Every 30 minutes, between 06:00.* Monday through Friday/,
-    );
-    expect(await row(/ off /)).toHaveTextContent('Suspended');
-    expect(await row(/broken/)).toHaveTextContent(/Problem.*was not found/);
+    expect(screen.getByText('4 jobs have a problem.')).toBeVisible();
     await expectNoA11yProblems(container);
+  });
+
+  it('names what it can’t read, warns only of a cluster, and doesn’t call the list empty', async () => {
+    const incomplete = [
+      ...['billing', 'infra'].map(namespace => ({
+        cluster: 'embedded',
+        namespace,
+        message: 'See Setup',
+      })),
+      { cluster: 'west', message: 'No answer' },
+    ];
+    const page = { items: [], total: 0, problemCount: 0, incomplete };
+    await renderPages('/schedules', { answers: new Map([['/jobs', page]]) });
+    await screen.findByText('Jobs in billing, infra may be missing. See Setup');
+    expect(screen.getByRole('alert')).toHaveTextContent(
+      /^[^:]*west: No answer$/,
+    );
+    expect(screen.getByText('No schedules to show')).toBeVisible();
   });
 
   it('leads to the launch page with “Repeat” switched on if there are none', async () => {
@@ -43,7 +70,7 @@ describe('SchedulesPage', () => {
       aSchedule(NOW, { name: `prices-${i}` }),
     );
     await renderPages('/schedules?q=prices', { schedules });
-    expect(await screen.findByText('1000 schedules')).toBeInTheDocument();
+    expect(await screen.findByText('1000 jobs')).toBeInTheDocument();
     await userEvent.click(screen.getByRole('button', { name: 'Next page' }));
     expect(await screen.findByText('prices-25')).toBeInTheDocument();
     expect(screen.queryByText('prices-24')).toBeNull();

@@ -1,3 +1,4 @@
+import type { JobView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import cronstrue from 'cronstrue';
 import { parseRecurrence } from './recurrence';
 import type { TimeFormat } from '../shared/format/time';
@@ -24,6 +25,11 @@ export function formatSchedule(
       return t(`schedule.when.${recurrence.every}`, { time });
   }
 }
+
+/** The time zone in which a job's times count. */
+export const formatTimeZone = (t: Text, { kind, timeZone }: JobView): string =>
+  timeZone ??
+  (kind === 'Schedule' ? 'Etc/UTC' : t('schedule.cron.defaultZone'));
 
 /**
  * Describes a cron expression in English. Falls back to the raw expression in

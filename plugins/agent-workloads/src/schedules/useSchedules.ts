@@ -1,67 +1,87 @@
 import { useApi } from '@backstage/core-plugin-api';
-import type {
-  ListCronWorkflowsQuery,
-  ListSchedulesQuery,
-  ListWorkloadsQuery,
-  ScheduleRef,
-  ScheduleTiming,
-  ScheduleView,
+import {
+  ApiError,
+  type JobRef,
+  type ListJobsQuery,
+  type ListWorkloadsQuery,
+  type ScheduleTiming,
+  type ScheduleView,
+  type WorkloadState,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { agentWorkloadsApiRef } from '../api';
 import { useLiveQuery, useInvalidate } from '../shared/hooks/useServerQuery';
+import { mergeRuns } from './mergeRuns';
 
-const ACTIVE_STATES = ['Pending', 'Running', 'Suspended'] as const;
+const ACTIVE_STATES: WorkloadState[] = ['Pending', 'Running', 'Suspended'];
+const ENDED_STATES: WorkloadState[] = ['Completed', 'Failed', 'Rejected'];
+/** Enough to see that a job gets slower. */
+const RUNS_PER_PAGE = 20;
 
-/** One page of schedules, live. */
-export function useSchedules(query: ListSchedulesQuery) {
-  return useLiveQuery(['schedules', query], (api, options) =>
-    api.listSchedules(query, options),
+/** One page of schedules and CronWorkflows, live. */
+export function useJobs(query: ListJobsQuery) {
+  return useLiveQuery(['jobs', query], (api, options) =>
+    api.listJobs(query, options),
   );
 }
 
-/** One schedule, live. */
-export function useSchedule(ref: ScheduleRef) {
-  const { cluster, namespace, name } = ref;
-  return useLiveQuery(['schedule', cluster, namespace, name], (api, options) =>
-    api.getSchedule(ref, options),
+/** One job with its state, live. Null if there is none. */
+export function useJob(ref: JobRef, enabled = true) {
+  return useLiveQuery(
+    ['job', ref],
+    (api, options) =>
+      api.getJob(ref, options).catch(error => {
+        if (error instanceof ApiError && error.status === 404) return null;
+        throw error;
+      }),
+    { enabled },
   );
 }
 
-/** One page of CronWorkflows, live. */
-export function useCronWorkflows(query: ListCronWorkflowsQuery) {
-  return useLiveQuery(['cron workflows', query], (api, options) =>
-    api.listCronWorkflows(query, options),
+/** What only a schedule has, live. Loads nothing for other jobs. */
+export function useSchedule({ kind, ...ref }: JobRef) {
+  return useLiveQuery(
+    ['schedule', kind, ref],
+    (api, options) => api.getSchedule(ref, options),
+    { enabled: kind === 'Schedule' },
   );
 }
 
-/** One CronWorkflow, live. */
-export function useCronWorkflow({ cluster, namespace, name }: ScheduleRef) {
-  const ref = { cluster, namespace, name };
-  return useLiveQuery(['cron workflow', ref], (api, options) =>
-    api.getCronWorkflow(ref, options),
+/** What only a CronWorkflow has, live. Loads nothing for other jobs. */
+export function useCronWorkflow({ kind, ...ref }: JobRef) {
+  return useLiveQuery(
+    ['cron workflow', kind, ref],
+    (api, options) => api.getCronWorkflow(ref, options),
+    { enabled: kind === 'CronWorkflow' },
   );
 }
 
-/** The runs of a schedule or a pipeline, live. The first page starts with those that have not ended. */
+/** The runs of a job or a pipeline, live. The first page also has those that the archive doesn't have yet. */
 export function usePagedRuns(
-  query: ListWorkloadsQuery,
-  cursor: string | undefined,
+  scope: ListWorkloadsQuery,
+  cursor?: string,
+  onlyFailed = false,
 ) {
-  return useLiveQuery(['runs', query, cursor], async (api, options) => {
-    const state = [...ACTIVE_STATES];
-    const rows = { ...query, sort: '-began' as const, withParameters: true };
-    const [current, ended] = await Promise.all([
-      api.listWorkloads({ ...rows, state, limit: 100 }, options),
-      api.listWorkloads(
-        { ...rows, archived: true, cursor, limit: 10 },
-        options,
-      ),
+  const key = ['runs', scope, cursor, onlyFailed];
+  return useLiveQuery(key, async (api, options) => {
+    const rows = { ...scope, sort: '-began' as const, withParameters: true };
+    const list = (query: ListWorkloadsQuery) =>
+      api.listWorkloads({ ...rows, limit: RUNS_PER_PAGE, ...query }, options);
+    const none = { items: [], total: 0 };
+    const state: WorkloadState[] = onlyFailed ? ['Failed'] : ENDED_STATES;
+    const [active, ended, archive] = await Promise.all([
+      onlyFailed ? none : list({ state: ACTIVE_STATES, limit: 100 }),
+      cursor ? none : list({ state }),
+      list({ state, archived: true, cursor }),
     ]);
+    const merged = mergeRuns(archive, active.items, ended.items);
+    const unlisted = active.total - active.items.length;
+    const total =
+      archive.total - archive.items.length + merged.length + unlisted;
     return {
-      ...ended,
-      items: cursor ? ended.items : [...current.items, ...ended.items],
-      total: current.total + ended.total,
-      unlisted: current.total - current.items.length,
+      ...archive,
+      items: cursor ? archive.items : merged,
+      total,
+      unlisted,
     };
   });
 }
@@ -69,7 +89,7 @@ export function usePagedRuns(
 /** Changes and deletes schedules as the user saw them. */
 export function useScheduleActions() {
   const api = useApi(agentWorkloadsApiRef);
-  const invalidate = useInvalidate('schedule');
+  const invalidate = useInvalidate('schedule', 'job');
   return {
     async change(schedule: ScheduleView, change: Partial<ScheduleTiming>) {
       const { generation, timing } = schedule;

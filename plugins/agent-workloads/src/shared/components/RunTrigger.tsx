@@ -14,7 +14,7 @@ export const RunTrigger = ({ run }: { run: WorkloadSummary }) => {
   if (!cronWorkflow) return <>{t('workload.meta.sensor', { name: sensor })}</>;
   const name = (
     <Link
-      to={links.cronWorkflow({ ...run, name: cronWorkflow })}
+      to={links.job({ ...run, kind: 'CronWorkflow', name: cronWorkflow })}
       underline="always"
     >
       {cronWorkflow}

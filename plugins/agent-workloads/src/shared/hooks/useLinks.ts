@@ -3,6 +3,7 @@ import { matchPath, useLocation } from 'react-router-dom';
 import { useRouteRef } from '@backstage/core-plugin-api';
 import type {
   EnvironmentRef,
+  JobRef,
   PipelineView,
   ScheduleRef,
   WorkloadRef,
@@ -25,9 +26,7 @@ type LaunchSource = RunRef & {
 
 /** URLs of the plugin's pages. They work wherever the app mounts the plugin. */
 export type Links = {
-  workloads(): string;
-  /** The runs of the CronWorkflow that started this one, in the list that has it. */
-  cronWorkflowRuns(run: RunRef, cronWorkflow: string): string;
+  workloads(query?: Query): string;
   launch(query?: Query): string;
   /** The launch page with the values of an earlier run. Without `attempt`, those of its newest one. */
   launchAgain(workload: LaunchSource, attempt?: number): string;
@@ -54,8 +53,15 @@ export type Links = {
   /** The runs that an emergency stop ended. Default: the newest stop. */
   emergencyStops(stop?: string): string;
   schedule(ref: ScheduleRef): string;
-  cronWorkflow(ref: ScheduleRef): string;
+  job(ref: JobRef): string;
 };
+
+/** The first segment of the path of a job's page. Notifications link there. */
+const JOB_PATHS = {
+  Schedule: 'schedules',
+  CronWorkflow: 'cron-workflows',
+  Template: 'templates',
+} as const;
 
 export function useLinks(): Links {
   const root = useRouteRef(rootRouteRef)();
@@ -117,14 +123,7 @@ export function createLinks(root: string, isInApprovals = false): Links {
     });
   };
   const links: Links = {
-    workloads: () => base || '/',
-    cronWorkflowRuns: ({ cluster, namespace, archived }, cronWorkflow) =>
-      url(links.workloads(), {
-        cluster,
-        namespace,
-        cronWorkflow,
-        archived: archived ? 'true' : undefined,
-      }),
+    workloads: query => url(base || '/', query),
     launch,
     launchAgain: (workload, attempt) =>
       launchFrom('like', workload, [attempt, getUidParam(workload)]),
@@ -154,8 +153,8 @@ export function createLinks(root: string, isInApprovals = false): Links {
     insights: () => `${base}/insights`,
     emergencyStops: stop => url(`${base}/emergency-stops`, { stop }),
     setup: () => `${base}/setup`,
-    schedule: ref => `${base}/schedules/${toPath(ref)}`,
-    cronWorkflow: ref => `${base}/cron-workflows/${toPath(ref)}`,
+    schedule: ref => links.job({ ...ref, kind: 'Schedule' }),
+    job: ref => `${base}/${JOB_PATHS[ref.kind]}/${toPath(ref)}`,
   };
   return links;
 }

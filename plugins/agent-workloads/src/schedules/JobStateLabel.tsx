@@ -1,0 +1,23 @@
+import type { JobView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { StatusLabel } from '../shared/components/StatusLabel';
+import { useText } from '../shared/hooks/useText';
+import type { Tone } from '../shared/theme/tone';
+
+const TONES: Record<JobView['state'], Tone> = {
+  CannotStart: 'failed',
+  Overdue: 'failed',
+  Stuck: 'failed',
+  Failing: 'failed',
+  Suspended: 'idle',
+  Stopped: 'stopped',
+  NotChecked: 'skipped',
+  NoResult: 'idle',
+  Healthy: 'ok',
+};
+
+/** Whether a job works. */
+export const JobStateLabel = ({ job: { state } }: { job: JobView }) => (
+  <StatusLabel tone={TONES[state]}>
+    {useText()(`schedule.state.${state}`)}
+  </StatusLabel>
+);
