@@ -18,8 +18,7 @@ const SCREENS_BY_THEME = process.env.AGENT_WORKLOADS_FEWER_VARIANTS
   ? { light: { desktop: SCREENS.desktop }, dark: { phone: SCREENS.phone } }
   : { light: SCREENS, dark: SCREENS };
 
-const LISTS =
-  /\/api\/agent-workloads\/(workloads|workloads\/by-entity|schedules|cron-workflows)\?/;
+const LISTS = /\/api\/agent-workloads\/(workloads|workloads\/by-entity|jobs)\?/;
 
 /** Chooses a theme as the settings do. */
 async function paint(page: Page, theme: Theme): Promise<void> {
@@ -49,6 +48,7 @@ async function empty(route: Route): Promise<void> {
     counts: Object.fromEntries(none),
     items: [],
     total: 0,
+    problemCount: 0,
     nextCursor: undefined,
   };
   await route.fulfill({ response, json });

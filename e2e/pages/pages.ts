@@ -2,9 +2,9 @@ import type { Page } from '@playwright/test';
 import { USERS } from '../browser/portal';
 import { pick } from '../browser/templates';
 import { BATCH } from './batch';
-import { CRON_WORKFLOW_PAGES } from './cronWorkflows';
 import { INSIGHTS } from './insights';
 import { JOB, pathOf, RUNS, SCHEDULES } from './examples';
+import { JOB_PAGES } from './jobs';
 import { OUTSIDE_RUN_PAGES } from './outsideRuns';
 
 type Answer = { path: string; json: object };
@@ -208,7 +208,7 @@ export const PAGES: Shown[] = [
     path: scheduleOf(SCHEDULES.active),
     says: 'Next runs',
   },
-  ...CRON_WORKFLOW_PAGES.map(page => ({ ...page, user: USERS.platform })),
+  ...JOB_PAGES.map(page => ({ ...page, user: USERS.platform })),
   {
     name: 'schedule-suspended',
     user: USERS.platform,
