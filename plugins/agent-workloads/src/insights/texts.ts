@@ -6,6 +6,8 @@ export const insightMessages = {
   timeZone: 'Days in {{timeZone}}. Includes only runs that you can view.',
   empty: 'No activity in these 7 days',
   emptyText: 'Runs, their cost and decisions appear here.',
+  uncounted:
+    'Runs that started outside Backstage count only if they reached a gate.',
   pruned:
     'Data before {{day}} is no longer kept, because of the history retention setting.',
   catchingUp:
