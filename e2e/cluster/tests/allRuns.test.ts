@@ -69,11 +69,11 @@ function untilShown(
   );
 }
 
-/** The titles of Petra's notifications about the namespace. */
-async function listNotices(): Promise<string[]> {
+/** Petra's notifications about the namespace. */
+async function listNotices(field = 'title'): Promise<string[]> {
   const response = await petra.ask(`/notifications?search=${team.name}`);
   const { notifications }: Live = await response.json();
-  return notifications.map(({ payload }: Live) => payload.title);
+  return notifications.map(({ payload }: Live) => payload[field]);
 }
 
 beforeAll(async () => {
@@ -277,3 +277,90 @@ it('catches up after a restart, and records no run twice', async () => {
   expect(archived).toContain('old-0');
   expect(archived).toEqual([...new Set(archived)]);
 });
+
+it('keeps why a step could not start after its end, a restart and the deletion of its Workflow', async () => {
+  const image = 'agent-workloads/busybox:1';
+  const container = { image, command: ['true'] };
+  const mounts = (secretName: string) => ({
+    volumes: [{ name: 'key', secret: { secretName } }],
+    container: {
+      image,
+      command: ['sleep', '600'],
+      volumeMounts: [{ name: 'key', mountPath: '/key' }],
+    },
+  });
+  const clone = {
+    name: 'clone',
+    image,
+    command: ['sh', '-c', 'echo cloning; x=a; while :; do x=$x$x; done'],
+    resources: { limits: { memory: '100Mi' } },
+  };
+  const templates = {
+    'no-image': { container: { image: 'team/backup:typo', command: ['sh'] } },
+    'no-secret': mounts('missing'),
+    terminated: mounts('missing'),
+    'late-secret': mounts('late'),
+    'init-memory': { container, initContainers: [clone] },
+  };
+  await team.add(
+    ...Object.entries(templates).map(([name, template]) =>
+      anArgoObject('Workflow', name, {
+        entrypoint: 'main',
+        activeDeadlineSeconds: 90,
+        templates: [{ name: 'main', ...template }],
+      }),
+    ),
+  );
+  for (const workflow of ['no-image', 'no-secret', 'terminated', 'late-secret'])
+    await until(
+      `${workflow} is blocked`,
+      async () => (await untilShown(workflow, 'Running')).blocked,
+      WAIT_MS,
+    );
+
+  const { name } = await untilShown('init-memory', 'Failed');
+  const readLog = async (of: string) => {
+    const path = `${CLUSTER}/${team.name}/${name}/attempts/1/nodes/init-memory`;
+    return (
+      await petra.ask(`/agent-workloads/workloads/${path}/log?container=${of}`)
+    ).text();
+  };
+  expect(await readLog('clone')).toContain('cloning');
+  expect(await readLog('main')).toContain('never started');
+
+  // The backend sees neither that one step starts, nor how the others end.
+  await portal.stop();
+  await team.kubectl(['create', 'secret', 'generic', 'late']);
+  await team.argo('terminate', 'terminated');
+  for (const workflow of Object.keys(templates))
+    await team.untilCompleted(workflow);
+  portal = await portal.startAgain();
+  petra = await Person.signIn(portal.url, 'petra');
+
+  const causes = {
+    'no-image': /the image \S*team\/backup:typo/,
+    'no-secret': /The Secret missing does not exist/,
+    terminated: /The Secret missing does not exist/,
+    'init-memory': /The init container clone ran out of memory/,
+  };
+  const expectCauses = async () => {
+    for (const [workflow, cause] of Object.entries(causes)) {
+      const run = await untilShown(workflow, 'Failed');
+      const { nodes } = await petra.client.getAttempt(run, 1);
+      expect(run.message).toMatch(cause);
+      expect(nodes[0]?.blocked?.message).toMatch(cause);
+    }
+  };
+  await expectCauses();
+  const late = await untilShown('late-secret', 'Failed');
+  expect(late.message).not.toContain('Secret');
+  await team.kubectl(['delete', 'workflow', ...Object.keys(templates)]);
+  await expectCauses();
+  for (const kind of ['unavailable image', 'missing Secret', 'out of memory'])
+    await until(
+      `Petra is told: ${kind}`,
+      async () =>
+        (await listNotices('description')).some(text => text.includes(kind)),
+      WAIT_MS,
+    );
+}, 600_000);
