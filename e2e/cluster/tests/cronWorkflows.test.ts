@@ -152,11 +152,14 @@ it('tells the owner of each CronWorkflow that has stopped working', async () => 
     `--patch=${patch}`,
   ]);
   const expected = {
-    forbids: 'skipped at least two scheduled times',
-    replaces: 'Two runs in a row were',
-    'never-valid': "The WorkflowTemplate renamed doesn't exist",
-    typo: 'Argo has ignored its first scheduled time',
-    'invalid-later': "Open it for Argo's error",
+    forbids: ['Overdue', 'skipped at least two scheduled times'],
+    replaces: ['Failing', 'Two runs in a row were'],
+    'never-valid': [
+      'Can’t start',
+      "The WorkflowTemplate renamed doesn't exist",
+    ],
+    typo: ['Overdue', 'Argo has ignored its first scheduled time'],
+    'invalid-later': ['Can’t start', "Open it for Argo's error"],
   };
   const received = await until(
     'Petra is notified',
@@ -173,8 +176,8 @@ it('tells the owner of each CronWorkflow that has stopped working', async () => 
     ),
   ).toEqual(
     Object.fromEntries(
-      Object.entries(expected).map(([name, text]) => [
-        `Failing: ${name} in ${team.name}`,
+      Object.entries(expected).map(([name, [state, text]]) => [
+        `${state}: ${name} in ${team.name}`,
         expect.stringContaining(text),
       ]),
     ),

@@ -252,12 +252,12 @@ it.each([
   'tells %s that a job fails, and not of an earlier recovery',
   async (_, changes, owner) => {
     const { clock, db, store, connect, run, waitFor, listSent } = await setUp();
-    await connect(['jobs-a']);
+    await connect(['jobs-a'], { namespaceUid: 'old' });
     await run('jobs-a', 'first', 'Failed');
     await waitFor(() => listSent().length === 1);
     await run('jobs-a', 'fixed');
     await waitFor(() => hasSucceeded(db));
-    await connect(['jobs-a'], changes);
+    await connect(['jobs-a'], { namespaceUid: 'old', ...changes });
     await run('jobs-a', 'second', 'Failed');
     await waitFor(() => listSent().length === 2);
     await clock.jump(60 * MINUTE);

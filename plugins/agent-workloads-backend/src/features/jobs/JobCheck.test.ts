@@ -288,14 +288,19 @@ it.each([
       metadata: { ...environment.metadata, annotations },
     });
     store.put({ ...aTemplate(), ...(settings && { spec: SPEC }) });
-    store.schedules.put(aSchedule({ spec: { schedule: '0 0 1 1 *' } }));
+    const { metadata, spec: full } = aWorkload();
+    const { owner: _owner, targetUrls, ...ownerless } = full;
+    const spec = { ...ownerless, ...(settings ? { owner } : { targetUrls }) };
+    store.schedules.put(
+      aSchedule({
+        spec: { schedule: '0 0 1 1 *', workloadTemplate: { spec } },
+      }),
+    );
     for (const [name, phase] of [
       ['nightly-1', 'Failed'],
       ['nightly-2', 'Failed'],
       ['nightly-3', 'Succeeded'],
     ]) {
-      const { metadata, spec } = aWorkload();
-      const { owner: _owner, targetUrls, ...ownerless } = spec;
       await store.createWorkload(
         {
           metadata: {
@@ -303,7 +308,7 @@ it.each([
             name,
             labels: { [LABELS.schedule]: 'nightly' },
           },
-          spec: { ...ownerless, ...(settings ? { owner } : { targetUrls }) },
+          spec,
         } as never,
         { dryRun: false },
       );

@@ -1,5 +1,5 @@
 import { aSchedule } from '../../testUtils';
-import { setUpJobs } from './__testUtils__/setUpJobs';
+import { setUpJobs as setUpLeader } from './__testUtils__/setUpJobs';
 
 jest.setTimeout(60_000);
 
@@ -8,8 +8,14 @@ const DAY = 24 * HOUR;
 const TEN_MINUTES = { schedules: ['*/10 * * * *'] };
 const listTitles = (sent: string[]) => sent.map(text => text.split('. ')[0]);
 
+/** Starts on a Tuesday at noon, in UTC. */
+async function setUpJobs(...args: Parameters<typeof setUpLeader>) {
+  const jobs = await setUpLeader(...args);
+  await jobs.pass(DAY - 10);
+  return jobs;
+}
+
 describe('overdue', () => {
-  // The clock starts on a Monday at noon, in UTC.
   it.each([
     ['two times and 15 minutes', TEN_MINUTES, 35],
     ['two intervals', { schedules: ['@every 1h'] }, 2 * HOUR + 15],
@@ -30,7 +36,7 @@ describe('overdue', () => {
     ],
     [
       'one weekly time and a day',
-      { schedules: ['CRON_TZ=UTC 0 12 * * mon'] },
+      { schedules: ['CRON_TZ=UTC 0 12 * * tue'] },
       8 * DAY,
     ],
   ])('takes %s', async (_, spec, minutes) => {
@@ -42,7 +48,7 @@ describe('overdue', () => {
     const { state, message } = await getJob();
     expect(state).toBe('Overdue');
     expect(message).toContain(
-      'It has started no run since 2026-11-23 12:00 UTC',
+      'It has started no run since 2026-11-24 12:00 UTC',
     );
     expect(listSent()).toEqual([`Overdue: backup in demo. ${message}.`]);
   });
@@ -211,6 +217,7 @@ describe('stuck', () => {
     const wait = {
       id: 'w',
       name: 'a.w',
+      displayName: 'w',
       type: 'Suspend',
       phase: 'Running',
       startedAt,
@@ -227,6 +234,7 @@ describe('stuck', () => {
     const pod = {
       id: 'p',
       name: 'a.p',
+      displayName: 'p',
       type: 'Pod',
       phase: 'Running',
       startedAt: now(),

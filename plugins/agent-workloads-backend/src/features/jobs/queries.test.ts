@@ -79,7 +79,7 @@ it('says when each runs, and pages with the problems first', async () => {
 });
 
 it('takes the last results from the cluster and the archive', async () => {
-  put({ name: 'a' });
+  put({ name: 'c' });
   put({ name: 'backup' });
   put({ name: 'backup', namespace: 'other' });
   await api.history.upsert({
@@ -110,8 +110,8 @@ it('takes the last results from the cluster and the archive', async () => {
         { name: 'backup-1', state: 'Completed' },
       ],
     },
-    { name: 'a', lastRuns: [] },
     { namespace: 'other', lastRuns: [] },
+    { name: 'c', lastRuns: [] },
   ]);
 });
 

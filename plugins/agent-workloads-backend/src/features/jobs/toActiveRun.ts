@@ -4,6 +4,7 @@ import { readNodes } from '../../core/domain/argo/nodes/nodes';
 import type { Workflow } from '../../core/domain/argo/types';
 import type { ActiveRun } from '../../core/domain/job/Job';
 import { readRunWait } from '../../core/domain/run/readRunWait';
+import { describeCauseKind } from '../../core/domain/workload/stepCause';
 
 type Progress = ReturnType<ActiveRun['readProgress']>;
 
@@ -22,6 +23,7 @@ export function toActiveRun(live: LiveWorkload): ActiveRun | undefined {
       const reading = readNodes(workflow.status);
       return {
         wait: readWait(live, workflow),
+        cause: describeCauseKind(live.status),
         steps: 'nodes' in reading ? Object.values(reading.nodes) : [],
       };
     },

@@ -62,6 +62,7 @@ export async function trackBlockedRun(
     reason: `A run has been blocked for ${BLOCKED_MINUTES} minutes. ${toPublicText(
       run,
       blocker,
+      status,
     )}`,
   });
   return [];

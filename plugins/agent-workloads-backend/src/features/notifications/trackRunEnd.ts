@@ -4,6 +4,7 @@ import type { RunOutcome } from '../../core/domain/job/jobResults';
 import { computeWorkMs } from '../../core/domain/run/runTime';
 import { isExternalRun } from '../../core/domain/workload/externalRun';
 import { computeStanding } from '../../core/domain/workload/standing';
+import { describeCauseKind } from '../../core/domain/workload/stepCause';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { getConnection } from '../../core/kube/namespaces/getConnection';
 import type { AttemptRecord } from '../../core/storage/history/records';
@@ -63,9 +64,12 @@ async function findFailureReason(
   if (!wasReplaced(store, run)) return undefined;
   const previous = await findPreviousRun(context, run);
   if (!previous || !wasReplaced(store, previous)) return undefined;
-  return findCronWorkflow(store, run) || run.schedule
-    ? 'Two runs in a row were replaced by the next one before they ended'
-    : 'Two runs in a row were stopped in Argo before they ended';
+  const isCertain = findCronWorkflow(store, run) || run.schedule;
+  const how = isCertain ? 'replaced by the next one' : 'stopped in Argo';
+  const cause = describeCauseKind(run.status);
+  return `Two runs in a row were ${how} before they ended${
+    cause ? ` (${cause})` : ''
+  }`;
 }
 
 function hasFailed(run: AttemptRecord): boolean {

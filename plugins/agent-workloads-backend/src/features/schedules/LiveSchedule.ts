@@ -1,4 +1,7 @@
-import type { AgentWorkloadSchedule } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  AgentWorkloadSchedule,
+  ScheduleView,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { NotFoundError } from '@backstage/errors';
 import {
   toResourceRef,
@@ -6,7 +9,6 @@ import {
   type WorkloadResource,
 } from '../../core/api/permissions/resource';
 import { isRecord } from '../../core/domain/isRecord';
-import type { TemplateName } from '../../core/domain/pipeline/connected/listedTemplates';
 import {
   verifyScheduleRequester,
   type ScheduleRequester,
@@ -68,7 +70,7 @@ export function findScheduledPipeline(
 /** The template that a schedule launches, whether or not it exists. */
 export function getScheduledTemplateName(
   schedule: AgentWorkloadSchedule,
-): Required<TemplateName> {
+): ScheduleView['pipeline'] {
   const { pipeline, isClusterWide } = summarizeWorkloadTemplate(schedule);
   return {
     name: pipeline,

@@ -7,6 +7,7 @@ import {
   aConnectedNamespace,
   READ_ONLY,
 } from '../../testUtils/aConnectedNamespace';
+import { JobCheck } from '../jobs/JobCheck';
 import { reconcileSchedule } from './reconcileSchedule';
 
 const RISK = 'group:default/risk';
@@ -213,7 +214,12 @@ describe('a schedule', () => {
     expect(await reconcile()).toContain(
       `user:default/grace, who may not launch it now. ${DENIAL}`,
     );
-    expect(api.notifications.send).toHaveBeenCalledTimes(1);
+    await new JobCheck(api.services, api.store).run(
+      AbortSignal.timeout(60_000),
+    );
+    expect(api.notifications.send.mock.calls).toMatchObject([
+      [{ recipients: { entityRef: ['user:default/grace'] } }],
+    ]);
     const linus = mockCredentials.user.header('user:default/linus');
     await call(linus, 'patch', SCHEDULE, {
       generation: 1,

@@ -183,10 +183,9 @@ it('does not trust an old cache: somebody has just suspended the schedule', asyn
 it('says why a workload can not start, and launches it when it can', async () => {
   const workflowTemplateRef = { name: 'later' };
   const spec = aWorkload({ spec: { orchestration: { workflowTemplateRef } } });
-  const { pass, store, launched, condition, clock, ports } = aCluster({
+  const { pass, store, launched, condition } = aCluster({
     spec: { workloadTemplate: spec },
   });
-  const send = jest.spyOn(ports.notifications, 'send');
   expect(await pass()).toEqual({ requeueAt: new Date('2026-11-23T06:01:01Z') });
   expect(launched()).toEqual([]);
   expect(condition()).toMatchObject({
@@ -194,16 +193,6 @@ it('says why a workload can not start, and launches it when it can', async () =>
     reason: 'CannotStart',
     message: expect.stringContaining('There is no WorkflowTemplate'),
   });
-  await clock.advance(60_000);
-  await pass();
-  expect(send.mock.calls).toMatchObject([
-    [
-      {
-        to: ADA,
-        description: expect.stringContaining('There is no WorkflowTemplate'),
-      },
-    ],
-  ]);
   store.put(aTemplate({ metadata: { name: 'later' } }));
   await pass();
   expect(launched()).toEqual([TODAY]);

@@ -104,7 +104,8 @@ const cronWorkflow = ({ store }: BusyPortal): Call => {
     path.namespace,
     aConnectedNamespace({ namespace: path.namespace, showAllRuns: true }),
   );
-  store.cronWorkflows.receive(aCronWorkflow(path), false);
+  const conditions = [{ type: 'SpecError', status: 'True', message: 'Bad' }];
+  store.cronWorkflows.receive(aCronWorkflow(path, {}, { conditions }), false);
   return { path };
 };
 const schedule = { path: { name: 'nightly' } };

@@ -13,7 +13,7 @@ export function aCronWorkflow(
       name,
       uid: `${namespace}-${name}`,
       resourceVersion: '1',
-      creationTimestamp: '2026-11-01T00:00:00Z',
+      creationTimestamp: '2026-11-23T12:00:00Z',
     },
     spec: { schedules: ['0 6 * * *'], workflowSpec: {}, ...spec },
     status,
