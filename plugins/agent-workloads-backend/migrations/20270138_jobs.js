@@ -15,7 +15,9 @@ exports.up = async function up(knex) {
       .notNullable()
       .comment('CronWorkflow, Schedule or Template');
     table.string('name').notNullable();
-    table.string('namespace_uid').comment('Set if a pattern connects it');
+    table
+      .string('uid')
+      .comment('Tells it from a deleted job with the same name');
     table.text('results').comment('How its runs have ended, as JSON');
     table.text('recent_runs').comment('Its last 30 successes and failures');
     table.boolean('has_failed');

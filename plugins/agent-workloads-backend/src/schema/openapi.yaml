@@ -3906,7 +3906,7 @@ components:
         - `Suspended`: somebody paused it.
         - `Stopped`: its `stopStrategy` has applied.
         - `NotChecked`: the backend can't tell, or doesn't record its runs.
-        - `NoResult`: no run is known to have succeeded or failed.
+        - `NoResult`: it has no known run, or its last run didn't succeed but counts as no failure, such as one that was rejected.
         - `Healthy`: its last run succeeded, and none of the above applies.
       enum: [CannotStart, Overdue, Stuck, Failing, Suspended, Stopped, NotChecked, NoResult, Healthy]
 
@@ -3930,7 +3930,7 @@ components:
             kind: { type: string, enum: [WorkflowTemplate, ClusterWorkflowTemplate], description: Whether the pipeline is a namespaced or a cluster-wide Argo template. }
             title: { type: string, description: "The pipeline's display name, if it has one." }
         state: { $ref: '#/components/schemas/JobState' }
-        message: { type: string, description: "Why it has a problem or isn't checked, as text for display. Argo's own error is masked, and needs `agentworkload.artifact.read`." }
+        message: { type: string, description: "Why it isn't healthy, as text for display. Argo's own error is masked, and needs `agentworkload.artifact.read`." }
         run: { type: string, description: The name of the workload that `message` is about. }
         schedules: { type: array, items: { type: string }, description: The cron expressions at whose times it starts a run. Empty for a template. }
         timeZone: { type: string, description: "The time zone of `schedules`. If a CronWorkflow has none, Argo uses that of its controller, and `nextRuns` assumes UTC." }

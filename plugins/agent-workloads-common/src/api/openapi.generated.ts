@@ -5024,7 +5024,7 @@ export interface components {
          *     - `Suspended`: somebody paused it.
          *     - `Stopped`: its `stopStrategy` has applied.
          *     - `NotChecked`: the backend can't tell, or doesn't record its runs.
-         *     - `NoResult`: no run is known to have succeeded or failed.
+         *     - `NoResult`: it has no known run, or its last run didn't succeed but counts as no failure, such as one that was rejected.
          *     - `Healthy`: its last run succeeded, and none of the above applies.
          * @enum {string}
          */
@@ -5055,7 +5055,7 @@ export interface components {
                 title?: string;
             };
             state: components["schemas"]["JobState"];
-            /** @description Why it has a problem or isn't checked, as text for display. Argo's own error is masked, and needs `agentworkload.artifact.read`. */
+            /** @description Why it isn't healthy, as text for display. Argo's own error is masked, and needs `agentworkload.artifact.read`. */
             message?: string;
             /** @description The name of the workload that `message` is about. */
             run?: string;

@@ -1,4 +1,7 @@
-import { markStaleNotificationsRead } from './markStaleNotificationsRead';
+import {
+  getRunPath,
+  markStaleNotificationsRead,
+} from './markStaleNotificationsRead';
 
 const run = (name: string, ...gates: Array<[string, boolean]>) => ({
   cluster: 'main',
@@ -91,4 +94,9 @@ it('reads everything about the run that the user looks at', async () => {
     'end',
   ]);
   expect(await getMarkedAsRead(notices)).toEqual([]);
+});
+
+it("tells one job's page from another's", () => {
+  const jobs = '/agent-workloads/cron-workflows/production/data';
+  expect(getRunPath(`${jobs}/backup?runs=failed`)).toBe(`${jobs}/backup`);
 });

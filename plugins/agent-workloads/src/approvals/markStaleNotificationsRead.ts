@@ -8,9 +8,14 @@ const APPROVAL_TOPICS: readonly (string | undefined)[] = [
 ];
 const PAGE_SIZE = 100;
 
-/** Reduces the URL of any of a run's tabs to the run's base path. */
-export const getRunPath = (address: string): string =>
-  address.split('?', 1).join('').split('/').slice(0, 5).join('/');
+/** These pages have a word before the cluster's name. */
+const JOB_PAGES = ['schedules', 'cron-workflows', 'templates'];
+
+/** Reduces the URL of any of a run's tabs to the run's base path, and that of a job's page to the job's. */
+export function getRunPath(address: string): string {
+  const parts = address.split('?', 1).join('').split('/');
+  return parts.slice(0, JOB_PAGES.includes(parts[2] ?? '') ? 6 : 5).join('/');
+}
 
 /** The notifications of the user. */
 export interface Inbox {

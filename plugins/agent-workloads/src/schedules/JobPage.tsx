@@ -1,7 +1,8 @@
-import type {
-  JobRef,
-  JobView,
-  ScheduleView,
+import {
+  ApiError,
+  type JobRef,
+  type JobView,
+  type ScheduleView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Link } from '@backstage/core-components';
 import { RowFacts } from '../list/RowFacts';
@@ -37,21 +38,16 @@ const RUN_FILTERS = {
 /** The page of a schedule, a CronWorkflow or a template. */
 export const JobPage = ({ kind }: Pick<JobRef, 'kind'>) => {
   const t = useText();
-  const links = useLinks();
   const { cluster, namespace, name } = useWorkloadRef();
   const ref = { cluster, namespace, kind, name };
   const query = useSchedule(ref);
-  if (kind !== 'Schedule') return <JobContent jobRef={ref} />;
+  const isGone = query.error instanceof ApiError && query.error.status === 404;
+  if (kind !== 'Schedule' || isGone) return <JobContent jobRef={ref} />;
   return (
     <Await
       query={query}
       errorTitle={t('schedule.one.failed')}
       skeleton={<RunSkeleton />}
-      notFound={{
-        resource: ref,
-        title: t('schedule.one.gone', { name }),
-        list: { to: links.schedules(), label: t('schedule.one.back') },
-      }}
     >
       {schedule => <JobContent jobRef={ref} schedule={schedule} />}
     </Await>
@@ -128,9 +124,9 @@ function Summary({ job }: { job: JobView }) {
   const when = job.schedules.map(each => formatSchedule(t, timeFormat, each));
   const facts = [
     t(`schedule.kind.${job.kind}`),
-    when.join('; ') || t('schedule.job.unscheduled'),
+    when.join('; '),
     Boolean(job.nextRuns?.length) && <NextRun job={job} />,
-    job.state === 'NotChecked' && job.message,
+    ['NotChecked', 'NoResult'].includes(job.state) && job.message,
   ];
   return (
     <ButtonRow style={{ marginTop: 8 }}>

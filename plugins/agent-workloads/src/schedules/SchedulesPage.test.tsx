@@ -28,7 +28,7 @@ describe('SchedulesPage', () => {
         /^heartbeat.*Not checked.*excludedRuns.*@every 90s.*Not recorded/,
         /^migration.*Stopped/,
         /^reindex.*Suspended/,
-        /^tax-report.*No result yet/,
+        /^tax-report.*No result/,
         /Schedule.*weekly-prices.*Every Monday at 6:00.*UTC/,
         /often.*Every 30 minutes, between 06:00.* Monday through Friday/,
       ].map(pattern => expect.stringMatching(pattern)),

@@ -43,7 +43,7 @@ export const scheduleMessages = {
     Suspended: 'Suspended',
     Stopped: 'Stopped',
     NotChecked: 'Not checked',
-    NoResult: 'No result yet',
+    NoResult: 'No result',
     Healthy: 'Healthy',
   },
   problem: {
@@ -55,7 +55,6 @@ export const scheduleMessages = {
   },
   job: {
     failed: 'Couldn’t load the state of this job',
-    unscheduled: 'Runs without a schedule',
     gone: 'Backstage can’t show this job',
   },
   runs: {
@@ -86,7 +85,7 @@ export const scheduleMessages = {
       failed: 'Couldn’t load this CronWorkflow',
       kind: 'To change this CronWorkflow, use Argo, kubectl or Git.',
       goneText:
-        'It may have been deleted, you may lack permission, or its namespace isn’t connected with showAllRuns. Its recorded runs are below.',
+        'It may have been deleted, or you may lack permission. A CronWorkflow also needs showAllRuns in its namespace’s connection. The job’s recorded runs are below.',
       Suspended: 'It’s suspended. Argo starts no runs until it’s resumed.',
       Stopped: 'Its stopStrategy has applied, so Argo starts no more runs.',
       nextUnknown:
@@ -129,7 +128,6 @@ export const scheduleMessages = {
   },
   one: {
     failed: 'Couldn’t load this schedule',
-    gone: 'Schedule “{{name}}” not found',
     back: 'Back to schedules',
     noRequester: 'The requester is unknown',
     noRequesterText:

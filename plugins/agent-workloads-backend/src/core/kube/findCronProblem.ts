@@ -13,6 +13,7 @@ import {
   type JobTiming,
 } from '../domain/job/Job';
 import { findLatestMs } from '../domain/time';
+import { getExternalWorkloadName } from '../domain/workload/externalRun';
 import type { ClusterStore } from './ClusterStore';
 
 /** Why a CronWorkflow starts no runs. Unlike its state, this also says what will keep a suspended one from starting. */
@@ -86,7 +87,7 @@ function findRefusal(
 function findActiveRun(
   { externalWorkflows }: ClusterStore,
   { metadata: { namespace }, status }: CronWorkflow,
-): { name: string; startedAt: string } | undefined {
+): NonNullable<JobTiming['forbid']>['blockingRun'] {
   // While the watch fails, a run that has ended still looks active.
   if (externalWorkflows.getNamespaceProblem(namespace)) return undefined;
   const active = Array.isArray(status?.active) ? status.active : [];
@@ -95,7 +96,8 @@ function findActiveRun(
     if (!workflow || workflow.metadata.uid !== ref.uid) return [];
     const { finishedAt, startedAt = workflow.metadata.creationTimestamp } =
       workflow.status ?? {};
-    return finishedAt ? [] : { name: ref.name, startedAt };
+    const workload = getExternalWorkloadName(ref);
+    return finishedAt ? [] : { name: ref.name, workload, startedAt };
   });
   return run;
 }

@@ -6,8 +6,8 @@ import {
   type RunEnd,
 } from '../domain/job/jobResults';
 
-/** A namespace of a pattern can be deleted, and created again for another team. Its jobs then start without a record. */
-export type StoredJobKey = JobKey & { namespaceUid?: string };
+/** A job that was deleted and created again has another UID, and starts without a record. */
+export type StoredJobKey = JobKey & { uid?: string };
 
 export interface StoredJob extends StoredJobKey {
   record: JobRecord;
@@ -19,7 +19,7 @@ interface Row {
   namespace: string;
   kind: JobKey['kind'];
   name: string;
-  namespace_uid: string | null;
+  uid: string | null;
   results: string | null;
   recent_runs: string | null;
   has_failed: boolean | null;
@@ -58,8 +58,7 @@ export class JobStore {
   ): Promise<void> {
     const where = toKeyColumns(clusterUid, key);
     const row = await this.#db<Row>(TABLE).where(where).first();
-    const own =
-      row && isSameNamespace(row.namespace_uid, key) ? row : undefined;
+    const own = row && isSameJob(row.uid, key) ? row : undefined;
     const before = {
       results: parse<JobResults>(own?.results) ?? NO_RESULTS,
       recent: parse(own?.recent_runs) ?? {},
@@ -71,7 +70,7 @@ export class JobStore {
       results: JSON.stringify(results),
       recent_runs: JSON.stringify(recent),
       has_failed: results.failure !== undefined,
-      namespace_uid: key.namespaceUid ?? null,
+      uid: key.uid ?? row?.uid ?? null,
       updated_at: now.toISOString(),
       ...(!own && { observed: null, notified: null }),
     };
@@ -104,14 +103,14 @@ export class JobStore {
   ): Promise<void> {
     const keepIfOwn = (column: string) =>
       this.#db.raw(
-        `case when ${TABLE}.namespace_uid <> excluded.namespace_uid then null else ${TABLE}.${column} end`,
+        `case when ${TABLE}.uid <> excluded.uid then null else ${TABLE}.${column} end`,
       );
     for (const batch of toBatches(jobs))
       await this.#db<Row>(TABLE)
         .insert(
           batch.map(({ record: { observed, notified }, ...key }) => ({
             ...toKeyColumns(clusterUid, key),
-            namespace_uid: key.namespaceUid ?? null,
+            uid: key.uid ?? null,
             observed: observed ? JSON.stringify(observed) : null,
             notified: notified ? JSON.stringify(notified) : null,
             updated_at: now.toISOString(),
@@ -119,7 +118,7 @@ export class JobStore {
         )
         .onConflict(PRIMARY_KEY)
         .merge({
-          namespace_uid: this.#db.raw('excluded.namespace_uid'),
+          uid: this.#db.raw(`coalesce(excluded.uid, ${TABLE}.uid)`),
           observed: this.#db.raw('excluded.observed'),
           notified: this.#db.raw('excluded.notified'),
           updated_at: now.toISOString(),
@@ -165,23 +164,16 @@ export class JobStore {
   #select(clusterUid: string): Knex.QueryBuilder<Row, Row[]> {
     return this.#db(TABLE)
       .where({ cluster_uid: clusterUid })
-      .select(
-        ...KEY,
-        'namespace_uid',
-        'results',
-        'observed',
-        'notified',
-        'updated_at',
-      );
+      .select(...KEY, 'uid', 'results', 'observed', 'notified', 'updated_at');
   }
 }
 
-/** An exact entry has no UID, and neither has a record from a release up to 0.7.0. */
-export function isSameNamespace(
+/** A job that is gone has no UID, and neither has a record from a release up to 0.7.0. */
+export function isSameJob(
   storedUid: string | null | undefined,
-  { namespaceUid }: { namespaceUid?: string },
+  { uid }: { uid?: string },
 ): boolean {
-  return !storedUid || !namespaceUid || storedUid === namespaceUid;
+  return !storedUid || !uid || storedUid === uid;
 }
 
 function toKeyColumns(
@@ -196,7 +188,7 @@ function toStoredJob(row: Row): StoredJob {
     namespace: row.namespace,
     kind: row.kind,
     name: row.name,
-    namespaceUid: row.namespace_uid ?? undefined,
+    uid: row.uid ?? undefined,
     updatedAt: row.updated_at,
     record: {
       results: parse(row.results) ?? NO_RESULTS,

@@ -1,11 +1,13 @@
 import { ForwardedError } from '@backstage/errors';
 import type { Workflow } from '../../core/domain/argo/types';
 import type { Connection } from '../../core/domain/pipeline/connected/Connection';
+import { toKubeTimestamp } from '../../core/domain/time';
 import { FakeClock, InMemoryClusterStore } from '../../testUtils';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import { createTestBackend } from '../../testUtils/createTestBackend';
 import { openTestDatabase } from '../../testUtils/openTestDatabase';
 import { until } from '../../testUtils/until';
+import { aCronWorkflow } from '../jobs/__testUtils__/aCronWorkflow';
 import { RUN_LIMITS } from './limits';
 
 jest.setTimeout(60_000);
@@ -252,12 +254,26 @@ it.each([
   'tells %s that a job fails, and not of an earlier recovery',
   async (_, changes, owner) => {
     const { clock, db, store, connect, run, waitFor, listSent } = await setUp();
+    const putCron = ({ namespaceUid: uid = 'old' }: Partial<Connection>) => {
+      const cron = aCronWorkflow({ name: 'backup', namespace: 'jobs-a' });
+      const creationTimestamp = toKubeTimestamp(clock.now());
+      store.put({
+        ...cron,
+        metadata: {
+          ...cron.metadata,
+          uid,
+          ...(uid === 'new' && { creationTimestamp }),
+        },
+      });
+    };
     await connect(['jobs-a'], { namespaceUid: 'old' });
+    putCron({});
     await run('jobs-a', 'first', 'Failed');
     await waitFor(() => listSent().length === 1);
     await run('jobs-a', 'fixed');
     await waitFor(() => hasSucceeded(db));
     await connect(['jobs-a'], { namespaceUid: 'old', ...changes });
+    putCron(changes);
     await run('jobs-a', 'second', 'Failed');
     await waitFor(() => listSent().length === 2);
     await clock.jump(60 * MINUTE);

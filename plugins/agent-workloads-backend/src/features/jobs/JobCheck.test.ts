@@ -94,7 +94,7 @@ describe('a blocked run', () => {
 
 it.each([
   ['Replace', ['Two runs in a row were replaced']],
-  ['Allow', []],
+  ['Allow', ['Two runs in a row were stopped']],
   ['unreadable', ['Two runs in a row were stopped']],
 ])(
   'reports two terminated runs in a row if the policy is %s',

@@ -14,8 +14,8 @@ import {
 import { showsRunsOf } from '../../core/domain/workload/externalRun';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { readCronTiming } from '../../core/kube/findCronProblem';
-import { getConnection } from '../../core/kube/namespaces/getConnection';
-import { isSameNamespace, type StoredJob } from '../../core/storage/JobStore';
+import { findJobOrigin } from '../../core/kube/findJobOrigin';
+import { isSameJob, type StoredJob } from '../../core/storage/JobStore';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { findScheduleOwner } from '../notifications';
 import {
@@ -32,7 +32,7 @@ import { toActiveRun } from './toActiveRun';
 /** A job, with what the pages and the notifications need besides its state. */
 export interface LiveJob extends OwnedJob {
   store: ClusterStore;
-  namespaceUid?: string;
+  uid?: string;
   stored?: StoredJob;
   /** What permission rules see of its runs. */
   resource: WorkloadResource;
@@ -164,18 +164,16 @@ function readRuns(
   { namespace, kind, name }: JobKey,
 ): Omit<LiveJob, 'resource' | 'view'> {
   const key = { namespace, kind, name };
-  const { namespaceUid } = getConnection(store, namespace) ?? {};
+  const { uid } = findJobOrigin(store, key);
   const stored = records.get(formatJobKey(key));
   const all = workloads.get(formatJobKey(key)) ?? [];
   return {
     ...key,
     store,
-    namespaceUid,
+    uid,
     stored,
     record:
-      stored && isSameNamespace(stored.namespaceUid, { namespaceUid })
-        ? stored.record
-        : EMPTY_RECORD,
+      stored && isSameJob(stored.uid, { uid }) ? stored.record : EMPTY_RECORD,
     workloads: all,
     runs: all.flatMap(live => toActiveRun(live) ?? []),
   };

@@ -144,6 +144,7 @@ function playMonth(plan: Plan, durations: number[], times: Set<number>) {
         id,
         outcome: 'success',
         at: stamp(endMs),
+        startedAt: stamp(startMs),
         seconds: (endMs - startMs) / 1000,
       });
     active = active.filter(({ endMs }) => endMs > nowMs);
@@ -159,6 +160,7 @@ function playMonth(plan: Plan, durations: number[], times: Set<number>) {
             forbid: {
               blockingRun: oldest && {
                 name: oldest.id,
+                workload: oldest.id,
                 startedAt: stamp(oldest.startMs),
               },
             },

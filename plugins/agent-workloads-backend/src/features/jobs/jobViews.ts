@@ -4,6 +4,7 @@ import {
   type JobView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
+import { toArchivedResource } from '../../core/api/workloads/WorkloadSnapshot';
 import { listCronTimes } from '../../core/domain/argo/cronWorkflow';
 import { listScheduledTimes } from '../../core/domain/argo/listScheduledTimes';
 import { assessJob } from '../../core/domain/job/assessJob';
@@ -32,9 +33,26 @@ export async function toJobView(
     ...describeTiming(context, job),
     kind: job.kind,
     state: health.state,
-    message: await showMessage(context, job, health),
-    run: health.run,
+    ...((await mayReadRun(context, job, health.run))
+      ? { message: await showMessage(context, job, health), run: health.run }
+      : {
+          message:
+            "The reason is in a run that you don't have permission to view",
+        }),
   };
+}
+
+/** A run keeps its owner when its job gets another one. */
+async function mayReadRun(
+  { readable, history }: ViewContext,
+  { resource, workloads }: LiveJob,
+  name: string | undefined,
+): Promise<boolean> {
+  if (!name || !readable.filter) return true;
+  const live = workloads.find(each => each.resource.name === name);
+  if (live) return readable.includes(live.resource);
+  const record = await history.findByName({ ...resource, name });
+  return !record || readable.includes(toArchivedResource(record));
 }
 
 export async function toCronView(

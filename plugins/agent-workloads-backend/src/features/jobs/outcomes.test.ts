@@ -327,6 +327,97 @@ describe('failures', () => {
     ]);
   });
 
+  it("isn't green after a run that was stopped, or after an older run's late success", async () => {
+    const { putCron, putRun, pass, getJob } = await setUpJobs();
+    putCron({});
+    const states = [];
+    for (const [name, run] of [
+      ['a', { phase: 'Succeeded' }],
+      ['b', { phase: 'Failed', shutdown: 'Terminate' }],
+      ['slow', {}],
+      ['c', { phase: 'Failed' }],
+      ['slow', { phase: 'Succeeded' }],
+    ] as const) {
+      putRun(name, run);
+      await pass();
+      states.push((await getJob()).state);
+    }
+    expect(states).toEqual([
+      'Healthy',
+      'NoResult',
+      'NoResult',
+      'Failing',
+      'Failing',
+    ]);
+  });
+
+  it('starts over when its CronWorkflow is created again', async () => {
+    const { api, putCron, putRun, pass, getJob, listSent } = await setUpJobs();
+    putCron({});
+    putRun('a', { phase: 'Failed' });
+    await pass();
+    const [cron] = api.store.cronWorkflows.list();
+    await api.clock.jump(60_000);
+    const creationTimestamp = api.clock.now().toISOString().replace('.000', '');
+    api.store.put({
+      ...cron,
+      metadata: { ...cron?.metadata, uid: 'new', creationTimestamp },
+    } as never);
+    await pass();
+    expect((await getJob()).state).toBe('NoResult');
+    putRun('b', { phase: 'Failed' });
+    await pass();
+    expect(listTitles(listSent())).toEqual(
+      Array(2).fill('Failing: backup in demo'),
+    );
+  });
+
+  it('reports another kind of problem after an hour', async () => {
+    const { putCron, putRun, pass, listSent } = await setUpJobs();
+    putCron({});
+    putRun('a', { phase: 'Failed' });
+    await pass();
+    putCron({ schedules: ['0 24 * * *'] });
+    await pass(1, HOUR);
+    expect(listTitles(listSent())).toEqual([
+      'Failing: backup in demo',
+      'Can’t start: backup in demo',
+    ]);
+  });
+
+  it('tells whoever takes over a schedule whose requester had heard of its failure', async () => {
+    const { api, pass, now, send } = await setUpJobs(null);
+    api.store.schedules.put(aSchedule({ spec: { schedule: '0 0 1 1 *' } }));
+    await api.services.jobs.recordRunEnd(
+      api.store.clusterUid,
+      { namespace: 'demo', kind: 'Schedule', name: 'nightly' },
+      {
+        id: 'run',
+        outcome: 'failure',
+        at: now(),
+        reportedTo: 'user:default/left',
+      },
+      api.clock.now(),
+    );
+    await pass(1, 1);
+    expect(send.mock.calls).toMatchObject([
+      [{ recipients: { entityRef: ['group:default/market-research'] } }],
+    ]);
+  });
+
+  it('reports a blocked run under Forbid once, with its cause', async () => {
+    const { putCron, putRun, pass, now, listSent } = await setUpJobs();
+    putRun('a', { waits: 'CreateContainerConfigError: secret "db" not found' });
+    putCron(
+      { schedules: ['* * * * *'], concurrencyPolicy: 'Forbid' },
+      { active: [{ name: 'a', uid: 'a' }], lastScheduledTime: now() },
+    );
+    await pass(1, 1, 1, 15, HOUR, DAY, 1);
+    expect(listSent()).toEqual([
+      expect.stringMatching(/^Overdue.*cause: missing Secret/),
+    ]);
+  });
+
   it('sends the other notifications if one fails, and that one later', async () => {
     const { putRun, pass, send } = await setUpJobs();
     send.mockRejectedValueOnce(new Error('unavailable'));

@@ -140,7 +140,9 @@ async function notifyForAttempt(
   const recipient = getProposalError(run.status)
     ? getRequesterOrOwner(context.store, run)
     : run.requester;
-  await trackRunEnd(context, run, { isReported: Boolean(recipient && result) });
+  await trackRunEnd(context, run, {
+    reportedTo: result && recipient?.toLowerCase(),
+  });
   // The creator of a batch gets one notification for all its results.
   if (recipient && recipient !== batch?.createdBy)
     if (result && last?.content !== result.content)

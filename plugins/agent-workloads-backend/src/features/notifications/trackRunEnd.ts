@@ -2,20 +2,20 @@ import type { CronWorkflow } from '../../core/domain/argo/cronWorkflow';
 import { getJobKey } from '../../core/domain/job/Job';
 import type { RunOutcome } from '../../core/domain/job/jobResults';
 import { computeWorkMs } from '../../core/domain/run/runTime';
-import { isExternalRun } from '../../core/domain/workload/externalRun';
 import { computeStanding } from '../../core/domain/workload/standing';
 import { describeCauseKind } from '../../core/domain/workload/stepCause';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { findJobOrigin } from '../../core/kube/findJobOrigin';
 import { getConnection } from '../../core/kube/namespaces/getConnection';
 import type { AttemptRecord } from '../../core/storage/history/records';
 import type { NotifierContext } from './NotifierContext';
 import { toPublicText } from './toPublicText';
 
-/** Adds the end of a run to the record of its job. `isReported` says that the run has a notification of its own. */
+/** Adds the end of a run to the record of its job. `reportedTo` gets a notification about the run itself. */
 export async function trackRunEnd(
   context: NotifierContext,
   run: AttemptRecord,
-  circumstances: { isReported?: boolean; isImported?: boolean },
+  circumstances: { reportedTo?: string; isImported?: boolean },
 ): Promise<void> {
   const { namespace, finishedAt: at, startedAt = run.createdAt } = run;
   const connection = getConnection(context.store, namespace);
@@ -27,27 +27,36 @@ export async function trackRunEnd(
     outcome = {
       outcome: 'failure',
       at,
+      startedAt,
       reason,
       run: run.name,
       ...circumstances,
     };
   else if (state === 'Completed') {
     const ms = computeWorkMs({ startedAt, steps: run.nodes }, new Date(at));
-    outcome = { outcome: 'success', at, seconds: Math.round(ms / 1000) };
+    outcome = {
+      outcome: 'success',
+      at,
+      startedAt,
+      seconds: Math.round(ms / 1000),
+    };
   }
   await recordForJob(context, run, outcome);
 }
 
-export function recordForJob(
+export async function recordForJob(
   { store, options }: NotifierContext,
   run: AttemptRecord,
   outcome: RunOutcome,
 ): Promise<void> {
-  const { namespaceUid } = getConnection(store, run.namespace) ?? {};
-  return options.jobs.recordRunEnd(
+  const key = getJobKey(run);
+  const { uid, creationTimestamp = '' } = findJobOrigin(store, key);
+  if (run.createdAt < creationTimestamp) return;
+  const id = `${run.workloadUid} ${run.attempt}`;
+  await options.jobs.recordRunEnd(
     run.clusterUid,
-    { ...getJobKey(run), namespaceUid },
-    { ...outcome, id: `${run.workloadUid} ${run.attempt}` },
+    { ...key, uid },
+    { ...outcome, id },
     options.clock.now(),
   );
 }
@@ -61,10 +70,12 @@ async function findFailureReason(
   if (run.requester && !run.schedule) return undefined;
   if (hasFailed(run))
     return toPublicText(run, run.status.message || 'The run failed');
-  if (!wasReplaced(store, run)) return undefined;
+  if (!wasCutShort(run)) return undefined;
   const previous = await findPreviousRun(context, run);
-  if (!previous || !wasReplaced(store, previous)) return undefined;
-  const isCertain = findCronWorkflow(store, run) || run.schedule;
+  if (!previous || !wasCutShort(previous)) return undefined;
+  const isCertain =
+    run.schedule ||
+    findCronWorkflow(store, run)?.spec?.concurrencyPolicy === 'Replace';
   const how = isCertain ? 'replaced by the next one' : 'stopped in Argo';
   const cause = describeCauseKind(run.status);
   return `Two runs in a row were ${how} before they ended${
@@ -81,16 +92,12 @@ function hasFailed(run: AttemptRecord): boolean {
   return run.schedule !== undefined || hasReason(run, 'RunFailed');
 }
 
-/** Argo leaves no sign of why it terminated a run. If the backend can't read the CronWorkflow, any such end counts. */
-function wasReplaced(store: ClusterStore, run: AttemptRecord): boolean {
+/** True if its schedule replaced it, or if it is a CronWorkflow's, and was stopped in Argo. Argo leaves no sign of why. */
+function wasCutShort(run: AttemptRecord): boolean {
   const { schedule, trigger, status } = run;
   if (!hasReason(run, 'Stopped')) return false;
   if (schedule) return status.stopRequest?.by === `the schedule ${schedule}`;
-  if (!isExternalRun(run) || !trigger?.cronWorkflow || status.stopRequest)
-    return false;
-  return store.resolve(run.namespace, ['cronWorkflows']).isListed
-    ? findCronWorkflow(store, run)?.spec?.concurrencyPolicy === 'Replace'
-    : true;
+  return Boolean(trigger?.cronWorkflow) && !status.stopRequest;
 }
 
 function hasReason({ status }: AttemptRecord, reason: string): boolean {

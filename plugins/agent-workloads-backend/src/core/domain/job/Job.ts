@@ -34,7 +34,9 @@ export interface JobTiming {
   /** True if nobody has written to the resource since its creation, not even Argo. */
   isUntouched?: boolean;
   /** Set if Argo skips times while a run is active. */
-  forbid?: { blockingRun?: { name: string; startedAt: string } };
+  forbid?: {
+    blockingRun?: { name: string; workload: string; startedAt: string };
+  };
   /** What to check if it is overdue. */
   advice?: string;
 }
@@ -97,6 +99,11 @@ export const EMPTY_RECORD: JobRecord = { results: { failureCount: 0 } };
 
 export function formatJobKey({ namespace, kind, name }: JobKey): string {
   return `${namespace}/${kind}/${name}`;
+}
+
+/** The subject of a problem with one active run, which may be blocked, then overdue, and then stuck. */
+export function toRunSubject(workload: string | undefined): string {
+  return `Run ${workload}`;
 }
 
 export function isProblem(state: JobState | undefined): boolean {

@@ -1,5 +1,10 @@
 import { findLatestMs } from '../time';
-import type { JobHealth, JobRecord, JobTiming } from './Job';
+import {
+  toRunSubject,
+  type JobHealth,
+  type JobRecord,
+  type JobTiming,
+} from './Job';
 import { findFirstTime, hasPassed } from './missedTimes';
 
 /**
@@ -44,15 +49,21 @@ export function findStartProblem(
     message,
   });
   if (forbid?.blockingRun) {
-    const { name, startedAt } = forbid.blockingRun;
+    const { name, workload, startedAt } = forbid.blockingRun;
     const startMs = Math.max(Date.parse(startedAt), timing.handledAtMs);
-    const usualEnd = new Date(startMs + (results.longest?.seconds ?? 0) * 1000);
+    const usualEnd = new Date(
+      startMs + (results.longest?.elapsedSeconds ?? 0) * 1000,
+    );
     // A job whose successes have skipped as many times relies on `Forbid`. Its run can still be stuck.
     return hasPassed('missedTwo', schedules, startMs, now) &&
       !hasPassed('missedTwo', schedules, startMs, usualEnd)
-      ? overdue(
-          `It has skipped at least two scheduled times, because its run ${name} is still active`,
-        )
+      ? {
+          ...overdue(
+            `It has skipped at least two scheduled times, because its run ${name} is still active`,
+          ),
+          run: workload,
+          subject: toRunSubject(workload),
+        }
       : {};
   }
   if (!hasPassed('missedOne', schedules, sinceMs, now)) return {};

@@ -1,6 +1,6 @@
 import { computeWorkMs } from '../run/runTime';
 import { DAY_MS, findLatestMs, HOUR_MS, MINUTE_MS } from '../time';
-import type { ActiveRun, Job, JobHealth } from './Job';
+import { toRunSubject, type ActiveRun, type Job, type JobHealth } from './Job';
 import type { JobResults } from './jobResults';
 
 /** No run is stuck sooner. */
@@ -54,7 +54,7 @@ export function findStuckRun(
     state: 'Stuck',
     message: sentences.filter(Boolean).join('. '),
     run: first.name,
-    subject: `Stuck ${first.name}`,
+    subject: toRunSubject(first.name),
     ...(first.wait === 'Unclaimed' && {
       missedAtMs: Date.parse(first.createdAt),
     }),

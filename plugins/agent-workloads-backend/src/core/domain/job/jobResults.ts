@@ -5,23 +5,26 @@ const KEPT_RUNS = 30;
 /** How a job's runs have ended. Its times have the API server's format, so they compare as text. */
 export interface JobResults {
   succeededAt?: string;
-  /** The longest of its last successes, and how many those are. */
-  longest?: { seconds: number; of: number };
+  /** The longest of its last successes, without and with their waits, and how many those are. */
+  longest?: { seconds: number; elapsedSeconds: number; of: number };
   failure?: JobFailure;
   /** When any of its runs last ended. */
   endedAt?: string;
+  /** When a run last ended that neither succeeded nor counts as a failure. */
+  otherAt?: string;
   /** All failures for the owner to hear of, since the job has a record. */
   failureCount: number;
   /** What that count was after the last failure that followed a success. */
   firstFailure?: number;
-  /** When a run's requester last got their own notification of a failure. */
-  reportedAt?: string;
+  /** The last failure of which a run's requester got a notification of their own. */
+  reported?: { to: string; at: string };
   /** A release up to 0.7.0 has dealt with the failures until then. */
   countedUntil?: string;
 }
 
 export interface JobFailure {
   at: string;
+  startedAt?: string;
   /** It has no values. */
   reason?: string;
   /** The name of the workload. */
@@ -36,13 +39,13 @@ export interface JobFailure {
 export type RecentRuns = Partial<
   Record<
     'successes' | 'failures',
-    Array<{ id: string; at: string; seconds?: number }>
+    Array<{ id: string; at: string; seconds?: number; elapsedSeconds?: number }>
   >
 >;
 
 export type RunOutcome =
-  | { outcome: 'success'; at: string; seconds: number }
-  | ({ outcome: 'failure'; isReported?: boolean } & JobFailure)
+  | { outcome: 'success'; at: string; startedAt: string; seconds: number }
+  | ({ outcome: 'failure'; reportedTo?: string } & JobFailure)
   | { outcome: 'other'; at: string };
 
 /** `id` identifies the attempt. */
@@ -62,28 +65,39 @@ export function addRunEnd(
   const results = { ...before.results };
   if (!(end.outcome === 'failure' && end.isBlocked))
     results.endedAt = later(results.endedAt, end.at);
-  if (end.outcome === 'other') return { results, recent };
+  if (end.outcome === 'other')
+    return {
+      results: { ...results, otherAt: later(results.otherAt, end.at) },
+      recent,
+    };
   const entry = { id: sha256Hex(end.id).slice(0, 8), at: end.at };
   if (end.outcome === 'success') {
+    const { at, startedAt, seconds } = end;
+    const elapsedSeconds = (Date.parse(at) - Date.parse(startedAt)) / 1000;
     const successes = keep(recent.successes, {
       ...entry,
-      seconds: end.seconds,
+      seconds,
+      elapsedSeconds,
     });
-    results.succeededAt = later(results.succeededAt, end.at);
+    // The late success of an older run says nothing about a newer one's failure.
+    if (!isFailing(results) || startedAt >= (results.failure?.startedAt ?? ''))
+      results.succeededAt = later(results.succeededAt, at);
     results.longest = {
-      seconds: Math.max(...successes.map(({ seconds = 0 }) => seconds)),
+      seconds: Math.max(...successes.map(each => each.seconds ?? 0)),
+      elapsedSeconds: Math.max(
+        ...successes.map(each => each.elapsedSeconds ?? 0),
+      ),
       of: successes.length,
     };
     return { results, recent: { ...recent, successes } };
   }
-  const { id: _id, outcome: _outcome, isReported, ...failure } = end;
+  const { id: _id, outcome: _outcome, reportedTo, ...failure } = end;
   const failures = keep(recent.failures, entry);
   const isNew =
     failures.includes(entry) &&
     !end.isImported &&
     end.at > (results.countedUntil ?? '');
-  if (isNew && isReported)
-    results.reportedAt = later(results.reportedAt, end.at);
+  if (isNew && reportedTo) results.reported = { to: reportedTo, at: end.at };
   else if (isNew) {
     results.failureCount += 1;
     if (!isFailing(results) || results.failure?.isImported)

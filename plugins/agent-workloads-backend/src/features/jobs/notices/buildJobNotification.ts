@@ -72,13 +72,13 @@ function describeJob(cluster: Cluster, job: CheckedJob, notice: Notice): Text {
       description: joinSentences([
         'Its last run succeeded',
         record.notified?.group
-          ? 'The jobs that were reported with it no longer have their problem'
+          ? 'The jobs that were reported with it work again, or were suspended or deleted'
           : count > 0 && `Before that, ${countRuns(count, 'more ')} failed`,
       ]),
     };
   const isAboutFailures =
     notice.news !== 'problem' || health.state === 'Failing';
-  const { reason = 'The run failed' } = record.results.failure ?? {};
+  const { reason = 'The run failed', isBlocked } = record.results.failure ?? {};
   const problem = health.isFromArgo
     ? "Argo can't submit it. Open it for Argo's error"
     : health.state !== 'Failing' && TITLES[health.state] && health.message;
@@ -87,7 +87,7 @@ function describeJob(cluster: Cluster, job: CheckedJob, notice: Notice): Text {
       ? countRuns(count, 'more ')
       : count > 1 && countRuns(count);
   return {
-    link: isAboutFailures ? `${link}?runs=failed` : link,
+    link: isAboutFailures && !isBlocked ? `${link}?runs=failed` : link,
     title: `${TITLES[health.state] ?? 'Failed runs'}: ${formatName(job)}`,
     description: joinSentences([
       problem,
@@ -95,7 +95,7 @@ function describeJob(cluster: Cluster, job: CheckedJob, notice: Notice): Text {
       (isAboutFailures || count > 0) &&
         (counted || problem ? `The last failure: ${reason}` : reason),
       isAboutFailures &&
-        'Further failures are counted, and reported at most once a day',
+        'Until a run succeeds, further failures are reported once a day',
       describeOutage(cluster, notice),
     ]),
   };

@@ -1,4 +1,8 @@
-import { isProblem, type JobNotice } from '../../../core/domain/job/Job';
+import {
+  isProblem,
+  toRunSubject,
+  type JobNotice,
+} from '../../../core/domain/job/Job';
 import { isFailing } from '../../../core/domain/job/jobResults';
 import { DAY_MS, findLatestMs, HOUR_MS } from '../../../core/domain/time';
 import type { CheckedJob } from './checkJobs';
@@ -16,16 +20,24 @@ export function findNews(job: CheckedJob, now: Date): News | undefined {
   const { results, notified } = record;
   const hasProblem = isProblem(health.state);
   if (hasProblem && !job.isSettled) return undefined;
-  const isNewOwner = (notified?.owner ?? recipient) !== recipient;
-  const knowsProblem = isProblem(notified?.state);
-  const told = isNewOwner ? [] : [notified?.at, results.reportedAt];
-  const ageMs = now.getTime() - findLatestMs(told);
+  const lastTold = notified?.owner ?? results.reported?.to ?? recipient;
+  const isNewOwner = lastTold !== recipient;
+  const { at: reportedAt } =
+    results.reported?.to === recipient ? results.reported : { at: '' };
+  const ageMs =
+    now.getTime() - findLatestMs([isNewOwner ? '' : notified?.at, reportedAt]);
   if (ageMs < HOUR_MS) return undefined;
-  if (hasProblem && isNewOwner && knowsProblem && !job.isGone) return 'problem';
-  if (hasProblem && health.state !== 'Failing') {
-    const isKnown = notified?.subject === health.subject;
-    if (!knowsProblem || (!isKnown && ageMs >= DAY_MS)) return 'problem';
-  }
+  if (hasProblem && isNewOwner && !job.isGone) return 'problem';
+  const isKnown =
+    isProblem(notified?.state) && notified?.subject === health.subject;
+  const isRepeat = notified?.state === health.state;
+  if (
+    hasProblem &&
+    health.state !== 'Failing' &&
+    !isKnown &&
+    (!isRepeat || ageMs >= DAY_MS)
+  )
+    return 'problem';
   // A later event doesn't repair an earlier one, but a later run of a schedule does.
   if (
     countUntoldFailures(job) > 0 &&
@@ -33,9 +45,10 @@ export function findNews(job: CheckedJob, now: Date): News | undefined {
   ) {
     const isFirst =
       (results.firstFailure ?? 0) > (notified?.failureCount ?? 0) &&
-      (kind === 'Template' || notified?.state !== 'Failing');
+      (kind === 'Template' || isNewOwner || notified?.state !== 'Failing');
     if (isFirst) return 'failure';
-    if (ageMs >= DAY_MS && !job.timing?.pausedState) return 'reminder';
+    if (ageMs >= DAY_MS && !job.timing?.pausedState && !job.isGone)
+      return 'reminder';
   }
   return hasRecovered(job) && kind !== 'Template' && !isNewOwner
     ? 'recovery'
@@ -53,6 +66,14 @@ export function findSilentChange(job: CheckedJob): JobNotice | undefined {
       owner,
       ...(notified.state === 'CannotStart' && { subject: health.subject }),
     };
+  const { isBlocked, run } = results.failure ?? {};
+  // The owner has heard of this run under another name.
+  if (
+    isBlocked &&
+    notified?.subject === toRunSubject(run) &&
+    countUntoldFailures(job) === 1
+  )
+    return { ...notified, failureCount: results.failureCount };
   const { at = '', failureCount = 0 } = notified ?? {};
   const healthy = { owner, state: 'Healthy', at } as const;
   if (hasRecovered(job) && (kind === 'Template' || notified?.owner !== owner))
