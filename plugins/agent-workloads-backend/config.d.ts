@@ -321,10 +321,16 @@ export interface Config {
       excludedSteps?: string[];
       /**
        * Whether to show the runs that start outside Backstage and reach no gate, such as those of
-       * CronWorkflows and Sensors. The owner is then notified when runs without a requester start
-       * to fail. Default: false.
+       * CronWorkflows and Sensors. The owner is then notified when a job stops working.
+       * Default: false.
        */
       showAllRuns?: boolean;
+      /**
+       * The users and groups who may run the namespace's CronWorkflows now, and run again or retry
+       * its failed outside runs. `{owner}` stands for its owner. `templates` doesn't limit them,
+       * but `beforeStart` rules and `launchers` do. Needs `showAllRuns`. Default: nobody.
+       */
+      operators?: string[];
       /**
        * Whether the catalog has an entity for each template that can be launched. Default: `true`,
        * but `false` for a pattern, because the catalog keeps reprocessing each entity.

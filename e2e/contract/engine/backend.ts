@@ -55,5 +55,6 @@ export { KINDS } from '@agent-workloads/backstage-plugin-agent-workloads-backend
 export { findPipelineManager } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/pipeline/findPipelineManager';
 export { github } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/pullRequests/providers';
 export { planReset } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/retry/planReset';
+export { planSuspension } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/retry/planSuspension';
 export { previewNextSteps } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/run/suspend/previewNextSteps';
 export { aConnectedNamespace } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils/aConnectedNamespace';

@@ -6,6 +6,7 @@ import {
   aConnectedNamespace,
   buildRetriedWorkflow,
   planReset,
+  planSuspension,
   previewNextSteps,
   readWorkflow,
   RUN_KINDS,
@@ -87,18 +88,21 @@ export class JobRun {
 
   /** Returns what the dialog lists, or undefined if Retry is refused. */
   retry(): Exclude<ReturnType<typeof planReset>, string>['steps'] | undefined {
-    const plan = planReset(this.#workflow, {
+    const facts = {
       run: this.#read(),
       record: { attempt: 1, status: {} },
       template: this.#findTemplate('job'),
-      lookup: name => this.#findTemplate(name),
+      lookup: (name: string) => this.#findTemplate(name),
       connection,
       now: new Date(this.#tick()),
-    });
+    };
+    const plan = planReset(this.#workflow, facts);
     if (typeof plan === 'string') return undefined;
-    const sealedStart = JSON.stringify({ suspension: plan.suspension });
+    const suspension = planSuspension(this.#workflow, plan, facts);
+    const sealedStart = JSON.stringify({ suspension });
     this.#workflow = buildRetriedWorkflow(this.#workflow, {
       ...plan,
+      suspension,
       sealedStart,
     });
     plan.reset.removed.forEach(id => this.#pods.delete(id));
@@ -150,7 +154,7 @@ export class JobRun {
 
   #findTemplate(
     name: string,
-  ): NonNullable<Parameters<typeof planReset>[1]['template']> {
+  ): Parameters<typeof planSuspension>[2]['template'] {
     const { templates, entrypoint, onExit } = this.#job;
     const parameters = [
       { name: 'env', value: 'production' },

@@ -9,6 +9,8 @@ import type {
 export interface ObjectMeta {
   /** The object's name. It is unique among objects of its kind in the namespace, but can be reused after a deletion. */
   name: string;
+  /** The prefix from which the object's name was generated, if it was. */
+  generateName?: string;
   /** The Kubernetes namespace that contains the object. */
   namespace: string;
   /** The ID that Kubernetes assigns. It tells apart objects that have had the same name. */

@@ -862,7 +862,9 @@ paths:
       operationId: runAgain
       tags: [Workloads]
       summary: Run a workload again
-      description: Starts a new attempt, with the caller as its requester. Its gates need new approvals. Unless a value changes, those who chose the values still can't approve it. Repeating the same request does not start a further attempt. Returns 409 for approval requests, for runs started outside Backstage, and while the current attempt can still continue.
+      description: Starts a new attempt, with the caller as its requester. Its gates need new approvals. Unless a value changes, those who chose the values still can't approve it. Repeating the same request does not start a further attempt. For a failed outside run, one of the namespace's `operators` gets a new run with the same values instead, as from `argo resubmit`. Returns 409 for approval requests, for outside runs in a namespace without `operators`, and while the current attempt can still continue.
+      parameters:
+        - { name: Idempotency-Key, in: header, description: 'Only for an outside run. The same user and key get the original run. Without a key, each failed attempt can run again only once.', schema: { type: string, minLength: 8, maxLength: 128 } }
       requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/RunAgainRequest' } } } }
       responses:
         '200': { $ref: '#/components/responses/Requested' }
@@ -883,7 +885,7 @@ paths:
       operationId: retryRun
       tags: [Workloads]
       summary: Retry a run from its failed steps
-      description: Resets the failed steps of a run that Backstage launched in a connected namespace. The same Workflow continues as the next attempt, with the caller as its requester. Whoever chose the run's values still can't approve it. It first waits at a start gate if any of its gates was approved or answered, or if a `beforeStart` rule matches. Repeating the same request does not start a further attempt. Returns 409 if the run can't be retried.
+      description: Resets the failed steps of a run that Backstage launched in a connected namespace. The same Workflow continues as the next attempt, with the caller as its requester. Whoever chose the run's values still can't approve it. It first waits at a start gate if any of its gates was approved or answered, or if a `beforeStart` rule matches. Repeating the same request does not start a further attempt. One of the namespace's `operators` can also retry a failed outside run, unless it has reached a gate or would need an approval before its start. Returns 409 if the run can't be retried.
       requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/RetryRequest' } } } }
       responses:
         '200': { $ref: '#/components/responses/Requested' }
@@ -1306,11 +1308,27 @@ paths:
           description: One page of the CronWorkflows that the caller may read.
           content: { application/json: { schema: { $ref: '#/components/schemas/CronWorkflowPage' } } }
         default: { $ref: '#/components/responses/Error' }
+  /cron-workflows/{cluster}/{namespace}/{name}/runs:
+    parameters:
+      - *cluster
+      - *namespace
+      - &cronWorkflowName { name: name, in: path, required: true, description: The Kubernetes resource name of the CronWorkflow., schema: { type: string, maxLength: 253 } }
+    post:
+      operationId: runCronWorkflow
+      tags: [Schedules]
+      summary: Run a CronWorkflow now
+      description: Starts a run of the CronWorkflow, as `argo submit --from` does. The caller must be among the namespace's `operators`. Returns 409 if the run would need an approval before its start, if a template's `launchers` exclude the caller, or beside an active run under `Forbid` or `Replace`.
+      parameters:
+        - { name: Idempotency-Key, in: header, required: true, description: 'A unique value, such as a UUID, that makes the call safe to retry. The same user and key get the original run.', schema: { type: string, minLength: 8, maxLength: 128 } }
+      responses:
+        '200': { $ref: '#/components/responses/Requested' }
+        default: { $ref: '#/components/responses/Error' }
+
   /cron-workflows/{cluster}/{namespace}/{name}:
     parameters:
       - *cluster
       - *namespace
-      - { name: name, in: path, required: true, description: The Kubernetes resource name of the CronWorkflow., schema: { type: string, maxLength: 253 } }
+      - *cronWorkflowName
     get:
       operationId: getCronWorkflow
       tags: [Schedules]
@@ -2236,6 +2254,13 @@ components:
             workflowDeleted: { type: boolean, description: "True if the run has ended, and its Workflow is no longer in the cluster. Only set for a single workload, while its namespace is connected." }
             workflowName: { type: string, description: The name of the Argo Workflow that this workload tracks. }
             instanceID: { type: string, description: "The instance ID of the Workflow's Argo controller, which the Argo CLI needs. Only set for a single workload that has ended, while its namespace is connected." }
+            repair:
+              type: object
+              description: Present if an operator started this attempt from Backstage. Only set for a single workload.
+              required: [operation, by]
+              properties:
+                operation: { type: string, enum: [RunNow, RunAgain, Retry], description: "What the operator selected: to run its CronWorkflow now, to run a failed run again, or to retry this one." }
+                by: { type: string, description: The entity ref of the operator. }
             creator: { type: string, description: "Who started the Workflow, according to Argo's labels. It isn't verified." }
             cronWorkflow: { type: string, description: "The name of the CronWorkflow that started the Workflow, according to Argo's labels." }
             sensor: { type: string, description: "The name of the Argo Events Sensor that started the Workflow, according to its labels." }
@@ -2428,7 +2453,7 @@ components:
             canRevoke: { type: boolean, description: "True if this is an approved request whose workload is only in the archive, and the caller can revoke its approval by deleting the workload." }
     RunControls:
       type: object
-      description: The reasons why the caller can't rerun, stop or delete a workload, and how the spec of a rerun would differ. Absent for archived workloads and earlier attempts, and in the response to a launch.
+      description: The reasons why the caller can't rerun, stop or delete a workload, and how the spec of a rerun would differ. Absent for earlier attempts, in the response to a launch, and for archived workloads, except outside runs in a namespace with `operators`.
       required: [specDigest, specChanges, refusals]
       properties:
         specDigest: { type: string, description: 'A digest of the workload spec that a rerun would use. Send it as `specDigest` to `runAgain`, which refuses the rerun if the spec has changed in the meantime.' }
@@ -2489,6 +2514,7 @@ components:
       required: [approverProblems]
       properties:
         approverProblems: { type: array, items: { type: string }, description: "Why the run's gates might never get their approvals, for example because its only approver chose its values." }
+        steps: { type: string, enum: [CurrentTemplate, OwnWithReferences, Own], description: "Only for an outside run. `CurrentTemplate`: the new run uses today's template, with today's default for each value that the failed run didn't set. `Own`: it repeats the steps that the failed Workflow defines. `OwnWithReferences`: it does so too, but those steps call today's templates." }
         newerRuns: { type: array, items: { $ref: '#/components/schemas/NewerRun' }, description: "The newest three runs of the same template that began after the run's values first started, whoever started them. Only in a connected namespace." }
         newerRunsIncomplete: { type: boolean, description: 'True if `newerRuns` may lack a newer run.' }
         newerRunsGap: { $ref: '#/components/schemas/NewerRunsGap' }
@@ -2523,6 +2549,7 @@ components:
       properties:
         changed: { type: boolean, description: 'True if the call had an effect. False if there was nothing to do, for example because somebody else had already done it.' }
         message: { type: string, description: 'What happens next, or why the call had no effect, as text for display.' }
+        workload: { type: string, description: "The name of the outside run that an operator's call has started, in the same namespace." }
     AttemptSummary:
       type: object
       description: The state and timing of one execution of a workload.
@@ -3965,7 +3992,7 @@ components:
 
     CronWorkflow:
       type: object
-      description: An Argo CronWorkflow in a connected namespace with `showAllRuns`. Backstage only reads it.
+      description: An Argo CronWorkflow in a connected namespace with `showAllRuns`. Backstage never changes it.
       required: [cluster, namespace, name, uid, createdAt, owner, pipeline, schedules, concurrencyPolicy, state, running, lastRuns]
       properties:
         cluster: { type: string, description: 'The cluster that the CronWorkflow is in, by its name in app-config.' }
@@ -3994,6 +4021,12 @@ components:
         problem: { type: string, description: "Why it can't start runs, or is overdue. Argo's own error can quote values, so it is masked, and replaced by a general sentence for callers without `agentworkload.artifact.read`." }
         parameters: { type: array, items: { $ref: '#/components/schemas/Parameter' }, description: "The values that its runs get, with the template's defaults, and with secrets masked. Requires `agentworkload.artifact.read`. Omitted in lists." }
         parametersProblem: { type: string, description: 'Why `parameters` is absent or incomplete, as text for display. Omitted in lists.' }
+        instanceID: { type: string, description: "The instance ID of its Argo controller, which the Argo CLI needs. Omitted in lists." }
+        refusals:
+          type: object
+          description: "Present if its namespace has `operators`. Omitted in lists."
+          properties:
+            run: { type: string, description: "Why the caller can't run it now. Absent if they can, although an emergency stop still refuses that." }
     ScheduleTiming:
       type: object
       additionalProperties: false

@@ -902,7 +902,7 @@ export interface paths {
         put?: never;
         /**
          * Run a workload again
-         * @description Starts a new attempt, with the caller as its requester. Its gates need new approvals. Unless a value changes, those who chose the values still can't approve it. Repeating the same request does not start a further attempt. Returns 409 for approval requests, for runs started outside Backstage, and while the current attempt can still continue.
+         * @description Starts a new attempt, with the caller as its requester. Its gates need new approvals. Unless a value changes, those who chose the values still can't approve it. Repeating the same request does not start a further attempt. For a failed outside run, one of the namespace's `operators` gets a new run with the same values instead, as from `argo resubmit`. Returns 409 for approval requests, for outside runs in a namespace without `operators`, and while the current attempt can still continue.
          */
         post: operations["runAgain"];
         delete?: never;
@@ -936,7 +936,7 @@ export interface paths {
         put?: never;
         /**
          * Retry a run from its failed steps
-         * @description Resets the failed steps of a run that Backstage launched in a connected namespace. The same Workflow continues as the next attempt, with the caller as its requester. Whoever chose the run's values still can't approve it. It first waits at a start gate if any of its gates was approved or answered, or if a `beforeStart` rule matches. Repeating the same request does not start a further attempt. Returns 409 if the run can't be retried.
+         * @description Resets the failed steps of a run that Backstage launched in a connected namespace. The same Workflow continues as the next attempt, with the caller as its requester. Whoever chose the run's values still can't approve it. It first waits at a start gate if any of its gates was approved or answered, or if a `beforeStart` rule matches. Repeating the same request does not start a further attempt. One of the namespace's `operators` can also retry a failed outside run, unless it has reached a gate or would need an approval before its start. Returns 409 if the run can't be retried.
          */
         post: operations["retryRun"];
         delete?: never;
@@ -1531,6 +1531,33 @@ export interface paths {
         get: operations["listCronWorkflows"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/cron-workflows/{cluster}/{namespace}/{name}/runs": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description The Kubernetes resource name of the CronWorkflow. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Run a CronWorkflow now
+         * @description Starts a run of the CronWorkflow, as `argo submit --from` does. The caller must be among the namespace's `operators`. Returns 409 if the run would need an approval before its start, if a template's `launchers` exclude the caller, or beside an active run under `Forbid` or `Replace`.
+         */
+        post: operations["runCronWorkflow"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2712,6 +2739,16 @@ export interface components {
                 workflowName: string;
                 /** @description The instance ID of the Workflow's Argo controller, which the Argo CLI needs. Only set for a single workload that has ended, while its namespace is connected. */
                 instanceID?: string;
+                /** @description Present if an operator started this attempt from Backstage. Only set for a single workload. */
+                repair?: {
+                    /**
+                     * @description What the operator selected: to run its CronWorkflow now, to run a failed run again, or to retry this one.
+                     * @enum {string}
+                     */
+                    operation: "RunNow" | "RunAgain" | "Retry";
+                    /** @description The entity ref of the operator. */
+                    by: string;
+                };
                 /** @description Who started the Workflow, according to Argo's labels. It isn't verified. */
                 creator?: string;
                 /** @description The name of the CronWorkflow that started the Workflow, according to Argo's labels. */
@@ -2993,7 +3030,7 @@ export interface components {
             /** @description True if this is an approved request whose workload is only in the archive, and the caller can revoke its approval by deleting the workload. */
             canRevoke?: boolean;
         };
-        /** @description The reasons why the caller can't rerun, stop or delete a workload, and how the spec of a rerun would differ. Absent for archived workloads and earlier attempts, and in the response to a launch. */
+        /** @description The reasons why the caller can't rerun, stop or delete a workload, and how the spec of a rerun would differ. Absent for earlier attempts, in the response to a launch, and for archived workloads, except outside runs in a namespace with `operators`. */
         RunControls: {
             /** @description A digest of the workload spec that a rerun would use. Send it as `specDigest` to `runAgain`, which refuses the rerun if the spec has changed in the meantime. */
             specDigest: string;
@@ -3068,6 +3105,11 @@ export interface components {
         RunAgainPreview: {
             /** @description Why the run's gates might never get their approvals, for example because its only approver chose its values. */
             approverProblems: string[];
+            /**
+             * @description Only for an outside run. `CurrentTemplate`: the new run uses today's template, with today's default for each value that the failed run didn't set. `Own`: it repeats the steps that the failed Workflow defines. `OwnWithReferences`: it does so too, but those steps call today's templates.
+             * @enum {string}
+             */
+            steps?: "CurrentTemplate" | "OwnWithReferences" | "Own";
             /** @description The newest three runs of the same template that began after the run's values first started, whoever started them. Only in a connected namespace. */
             newerRuns?: components["schemas"]["NewerRun"][];
             /** @description True if `newerRuns` may lack a newer run. */
@@ -3108,6 +3150,8 @@ export interface components {
             changed: boolean;
             /** @description What happens next, or why the call had no effect, as text for display. */
             message: string;
+            /** @description The name of the outside run that an operator's call has started, in the same namespace. */
+            workload?: string;
         };
         /** @description The state and timing of one execution of a workload. */
         AttemptSummary: {
@@ -5104,7 +5148,7 @@ export interface components {
             /** @description How many of the matching jobs are `CannotStart`, `Overdue`, `Stuck` or `Failing`, across all pages. */
             problemCount: number;
         };
-        /** @description An Argo CronWorkflow in a connected namespace with `showAllRuns`. Backstage only reads it. */
+        /** @description An Argo CronWorkflow in a connected namespace with `showAllRuns`. Backstage never changes it. */
         CronWorkflow: {
             /** @description The cluster that the CronWorkflow is in, by its name in app-config. */
             cluster: string;
@@ -5180,6 +5224,13 @@ export interface components {
             parameters?: components["schemas"]["Parameter"][];
             /** @description Why `parameters` is absent or incomplete, as text for display. Omitted in lists. */
             parametersProblem?: string;
+            /** @description The instance ID of its Argo controller, which the Argo CLI needs. Omitted in lists. */
+            instanceID?: string;
+            /** @description Present if its namespace has `operators`. Omitted in lists. */
+            refusals?: {
+                /** @description Why the caller can't run it now. Absent if they can, although an emergency stop still refuses that. */
+                run?: string;
+            };
         };
         /** @description When a schedule launches workloads. The fields are those of the resource AgentWorkloadSchedule. */
         ScheduleTiming: {
@@ -7094,7 +7145,10 @@ export interface operations {
                 /** @description The UID of the workload, to select it among workloads that have had the same name. Default: the newest one with this name. */
                 uid?: string;
             };
-            header?: never;
+            header?: {
+                /** @description Only for an outside run. The same user and key get the original run. Without a key, each failed attempt can run again only once. */
+                "Idempotency-Key"?: string;
+            };
             path: {
                 /** @description The name of the cluster, as configured in app-config. */
                 cluster: string;
@@ -8047,6 +8101,29 @@ export interface operations {
                     "application/json": components["schemas"]["CronWorkflowPage"];
                 };
             };
+            default: components["responses"]["Error"];
+        };
+    };
+    runCronWorkflow: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description A unique value, such as a UUID, that makes the call safe to retry. The same user and key get the original run. */
+                "Idempotency-Key": string;
+            };
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description The Kubernetes resource name of the CronWorkflow. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["Requested"];
             default: components["responses"]["Error"];
         };
     };

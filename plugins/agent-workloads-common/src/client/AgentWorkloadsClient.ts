@@ -818,7 +818,7 @@ export class AgentWorkloadsClient {
   runAgain(
     path: WorkloadRef,
     body: RunAgainRequest,
-    options?: RequestOptions,
+    options?: RequestOptions & { idempotencyKey?: string },
   ): Promise<RequestResult> {
     const route = '/workloads/{cluster}/{namespace}/{name}/run-again';
     return this.#json('post', route, { path, body }, options);
@@ -918,6 +918,15 @@ export class AgentWorkloadsClient {
   ): Promise<CronWorkflowView> {
     const route = '/cron-workflows/{cluster}/{namespace}/{name}';
     return this.#json('get', route, { path }, options);
+  }
+
+  /** Starts a run of an Argo CronWorkflow. The caller must be one of its namespace's operators. */
+  runCronWorkflow(
+    path: ScheduleRef,
+    options: OnceOptions,
+  ): Promise<RequestResult> {
+    const route = '/cron-workflows/{cluster}/{namespace}/{name}/runs';
+    return this.#json('post', route, { path }, options);
   }
 
   /** Creates a schedule that launches workloads at set times. */

@@ -168,6 +168,7 @@ const entrySchema = strict({
   timedGates: z.array(text).default([]),
   excludedSteps: z.array(text).default([]),
   showAllRuns: flag.unwrap().optional(),
+  operators: approverList(16).optional(),
   catalogEntities: flag.unwrap().optional(),
   excludedRuns: z
     .array(
@@ -196,6 +197,13 @@ function checkReadOnly(
 ): void {
   const report = (key: keyof typeof entry, message: string) =>
     addIssue({ code: 'custom', path: [key], message });
+  if (entry.operators && (entry.readOnly || !entry.showAllRuns))
+    report(
+      'operators',
+      entry.readOnly
+        ? "can't be set beside readOnly, because a read-only connection starts no runs. Remove one of them"
+        : 'needs showAllRuns: true, because Backstage must record the runs that operators start',
+    );
   if (!entry.readOnly) {
     if (!entry.approvers)
       report(

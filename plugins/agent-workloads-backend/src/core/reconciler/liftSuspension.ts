@@ -15,11 +15,9 @@ import type {
   EffectProblem,
   ObservedWorkload,
 } from '../domain/workload/observed';
-import { mapLimited } from '../storage/runFiles/mapLimited';
 import { admitWrite } from './admitWrite';
+import { deleteEndedPods } from './deleteEndedPods';
 import type { ReconcilerPorts } from './ports';
-
-const DELETE_CONCURRENCY = 8;
 
 /** Lets a run that the backend suspended start its steps. `message` is the sealed outcome of its start gate, if it has one. */
 export async function startSuspendedRun(
@@ -74,27 +72,12 @@ export async function rejectSuspendedRun(
   await store.patchWorkflow(run, buildEndPatch(live, at, { at, message }));
 }
 
-/** Argo would take a pod that still exists for that of the new try, which has the same name. */
 async function deleteReplacedPods(
   { store }: ReconcilerPorts,
   run: Run,
 ): Promise<EffectProblem | undefined> {
-  const list = async () => {
-    const all = await store.listStepPods(run);
-    const pods = all.filter(({ nodeId }) => !run.nodes[nodeId]);
-    // `run` may be outdated. The pods are the old ones only if it was still suspended after they were listed.
-    if (pods.length > 0) await assertUnchanged(store, run);
-    return pods;
-  };
   try {
-    const pods = await list();
-    if (pods.length === 0) return undefined;
-    await mapLimited(
-      pods.filter(({ hasEnded }) => hasEnded),
-      DELETE_CONCURRENCY,
-      pod => store.deletePod(pod, pod.uid),
-    );
-    const [remaining] = await list();
+    const remaining = await deleteEndedPods(store, run, run.nodes);
     return (
       remaining &&
       waitForPods(
@@ -121,13 +104,4 @@ function waitForPods(message: string): EffectProblem {
     isHold: true,
     needsRetry: true,
   };
-}
-
-async function assertUnchanged(
-  store: ReconcilerPorts['store'],
-  run: Run,
-): Promise<void> {
-  const live = await store.readWorkflow(run);
-  if (live?.metadata.resourceVersion !== run.resourceVersion)
-    throw new ConflictError(`Workflow ${run.name} has changed`);
 }

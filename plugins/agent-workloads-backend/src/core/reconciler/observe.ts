@@ -67,6 +67,7 @@ import { computeGateTerms } from '../domain/workload/gates/gateTerms';
 import { selectTrackedGates } from '../domain/gate/gateWindow';
 import { getRunKind, getArchivedKind } from '../domain/run/runKind';
 import { findRetrier, withInheritedGates } from './observeRetry';
+import { wasStartedByOperator } from './wasStartedByOperator';
 import { readSuspension } from '../domain/run/start/suspension';
 
 const START_RETRY_MS = 30_000;
@@ -212,6 +213,14 @@ export async function observe(
     environment: environment?.data,
     connection,
     lostReason: external?.lostReason,
+    isRepair:
+      isFollowed &&
+      stops.periods.length > 0 &&
+      (await wasStartedByOperator(ports.repairs, {
+        ...seals.scope,
+        ...found,
+        attempt,
+      })),
     retriedBy:
       isFollowed && found.workflow
         ? await findRetrier(ports, workload, found.workflow, attempt)

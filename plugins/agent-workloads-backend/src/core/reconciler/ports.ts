@@ -5,6 +5,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { LoggerService } from '@backstage/backend-plugin-api';
 import type { ObjectionStore } from '../storage/ObjectionStore';
+import type { RepairStore } from '../storage/RepairStore';
 import type { TrialStore } from '../storage/TrialStore';
 import type { Clock } from '../runtime/Clock';
 import type { DomainSettings } from '../domain/workload/settings';
@@ -54,6 +55,7 @@ export interface ReconcilerPorts {
   usage: UsageCollector;
   pendingPods: Pick<PendingPodInspector, 'explain'>;
   history: History;
+  repairs: RepairStore;
   /** How long the archive keeps attempts. Undefined means forever. */
   retentionMs: number | undefined;
   relatedWorkloadSources: readonly RelatedWorkloadSource[];

@@ -58,6 +58,7 @@ import { LegacyPolicyStore } from '../policy/upgrade/LegacyPolicyStore';
 import { PipelinePolicies } from '../policy/PipelinePolicies';
 import { evaluatePolicies } from '../policy/evaluatePolicies';
 import { type StartLimits, createAdmit } from '../admission/admit';
+import { RepairStore } from '../storage/RepairStore';
 import { RetiredPipelineStore } from '../storage/RetiredPipelineStore';
 import { findLabeledUsers } from '../api/workloads/findLabeledUsers';
 
@@ -217,6 +218,7 @@ function withStores(base: ReturnType<typeof withSettings>) {
     launchKeys: new LaunchKeyStore(db),
     objections: new ObjectionStore(db),
     policyChanges: new PolicyChangeStore(db),
+    repairs: new RepairStore(db),
     retiredPipelines: new RetiredPipelineStore(db),
     revocations: new RevocationLog(base.clusterClients),
     stops: new StopRegistry(base),

@@ -1,7 +1,4 @@
-import {
-  LABELS,
-  type EmergencyStop,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { EmergencyStop } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ForwardedError } from '@backstage/errors';
 import type { WorkloadResource } from '../../core/api/permissions/resource';
 import { getWorkflowOperation } from '../../core/api/workloads/buildRunControls';
@@ -18,6 +15,7 @@ import { isReachable } from '../../core/kube/Clusters';
 import { getConnection } from '../../core/kube/namespaces/getConnection';
 import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
 import type { StopRegistry } from '../../core/kube/StopRegistry';
+import { wasStartedByOperator } from '../../core/reconciler/wasStartedByOperator';
 import { mapLimited } from '../../core/storage/runFiles/mapLimited';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { isProgressing } from './isProgressing';
@@ -27,7 +25,7 @@ const MAX_CONCURRENT_POD_LISTS = 8;
 
 export type RemainingWorkOptions = Pick<
   CoreServices,
-  'clusterClients' | 'execution' | 'history' | 'liveWorkloads'
+  'clusterClients' | 'execution' | 'history' | 'liveWorkloads' | 'repairs'
 > & { registry: StopRegistry };
 
 /** Something that may still run. If it has a `resource`, only those who may read that workload see it. */
@@ -48,10 +46,14 @@ export async function findRemainingWork(
   stop: StoredStop,
 ): Promise<RemainingWork> {
   const unconfirmedClusters = listUnconfirmedClusters(options, stop);
-  // A stop holds the approvals of external runs, and doesn't end them.
-  const workloads = listCoveredWorkloads(options, stop).filter(
-    workload => !isExternalRun(workload),
-  );
+  // A stop only holds the approvals of an external run, unless an operator started it.
+  const workloads: LiveWorkload[] = [];
+  for (const live of listCoveredWorkloads(options, stop))
+    if (
+      !isExternalRun(live) ||
+      (await wasStartedByOperator(options.repairs, live))
+    )
+      workloads.push(live);
   const { pods, unreadableNamespaces } = await findUnfinishedPods(
     options,
     workloads,
@@ -228,9 +230,7 @@ async function listPodWorkloads(
         )
       : error;
   });
-  return owners.flatMap(owner => {
-    const workflow = store.workflows.get({ namespace, name: owner });
-    const name = workflow?.metadata.labels?.[LABELS.workload] ?? '';
-    return liveWorkloads.find({ cluster, namespace, name }) ?? [];
-  });
+  return owners.flatMap(
+    name => liveWorkloads.findByWorkflow(cluster, { namespace, name }) ?? [],
+  );
 }

@@ -66,7 +66,7 @@ export function buildExternalWorkload(
 }
 
 /** Lists and emergency stops group runs by this name, so runs without a template take what their series has in common. */
-function getPipelineName(workflow: Workflow): string {
+export function getPipelineName(workflow: Workflow): string {
   return (
     listSeriesNames(workflow).find(name => OBJECT_NAME.test(name)) ??
     workflow.metadata.name

@@ -3,6 +3,10 @@ import type { Workflow } from '../../core/domain/argo/types';
 import type { Connection } from '../../core/domain/pipeline/connected/Connection';
 import { listCreatorValues } from '../../core/domain/run/creatorLabels';
 import { isExternalRun } from '../../core/domain/workload/externalRun';
+import {
+  listRepairAuthors,
+  mayHaveRepair,
+} from '../../core/domain/workload/repairs/Repair';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
@@ -18,7 +22,15 @@ export async function createExternalWorkload(
     isImported,
   }: { workflow: Workflow; connection: Connection; isImported?: boolean },
 ): Promise<void> {
-  const authors = await findLabeledUsers(services, listCreatorValues(workflow));
+  const { clusterUid } = store;
+  const repairs = mayHaveRepair(workflow)
+    ? await services.repairs.list({ ...workflow.metadata, clusterUid })
+    : [];
+  const creators = await findLabeledUsers(
+    services,
+    listCreatorValues(workflow),
+  );
+  const authors = [...new Set([...creators, ...listRepairAuthors(repairs)])];
   const workload = buildExternalWorkload(workflow, connection, {
     authors,
     isImported,

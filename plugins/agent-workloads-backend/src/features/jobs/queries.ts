@@ -18,8 +18,10 @@ import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermis
 import { paginateRows } from '../../core/api/workloads/paginateRows';
 import { assessJob } from '../../core/domain/job/assessJob';
 import { isProblem, type JobState } from '../../core/domain/job/Job';
+import { INSTANCE_ID_LABEL } from '../../core/domain/workload/launch/buildWorkflow';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
 import type { CallContext } from '../../core/wiring/createCoreServices';
+import { findRunNowRefusals } from '../retry';
 import { findScheduleGaps, readSchedule } from '../schedules';
 import { getValueAccess, showCronParameters } from './cronValues';
 import { findCronGaps, type CronViewer } from './findCronGaps';
@@ -108,6 +110,8 @@ export async function getCronWorkflow(
   return {
     ...(await toCronView(views, job)),
     ...showCronParameters(job, access),
+    instanceID: job.cron.metadata.labels?.[INSTANCE_ID_LABEL],
+    refusals: await findRunNowRefusals(context, ref, job.cron),
   };
 }
 

@@ -10,33 +10,29 @@ import {
 import type { NodeReset } from '../../core/domain/argo/nodes/resetNodes';
 import type { Workflow } from '../../core/domain/argo/types';
 import type { Suspension } from '../../core/domain/run/start/suspension';
+import { withoutShutdown } from '../../core/domain/workload/repairs/buildNewWorkflow';
 
 const ENDED_LABELS = [
   'workflows.argoproj.io/completed',
   'workflows.argoproj.io/workflow-archiving-status',
 ];
 
-/** The Workflow as `argo retry` would write it, but suspended, and with the sealed start of the next attempt. */
+type Reset = { reset: NodeReset; compression?: NodeCompression; at: string };
+
+/** The reset Workflow, but suspended, and with the sealed start of the next attempt. */
 export function buildRetriedWorkflow(
-  workflow: Workflow,
-  retry: {
-    reset: NodeReset;
-    compression?: NodeCompression;
-    suspension: Suspension;
-    sealedStart: string;
-  },
+  failed: Workflow,
+  retry: Omit<Reset, 'at'> & { suspension: Suspension; sealedStart: string },
 ): Workflow {
-  const { metadata, spec, status = {} } = workflow;
-  const { reset, compression, suspension, sealedStart } = retry;
-  const conditions: Array<{ type?: string }> = Array.isArray(status.conditions)
-    ? status.conditions
-    : [];
+  const { suspension, sealedStart } = retry;
+  const workflow = buildResetWorkflow(failed, { ...retry, at: suspension.at });
+  const { metadata, spec } = workflow;
   return {
     ...workflow,
     metadata: {
       ...metadata,
       labels: {
-        ...omit(metadata.labels, ENDED_LABELS),
+        ...metadata.labels,
         [LABELS.attempt]: String(suspension.attempt),
       },
       annotations: {
@@ -47,7 +43,23 @@ export function buildRetriedWorkflow(
         ...new Set([...(metadata.finalizers ?? []), ARCHIVE_FINALIZER]),
       ],
     },
-    spec: { ...omit(spec, ['shutdown']), suspend: true },
+    spec: { ...spec, suspend: true },
+  };
+}
+
+/** The Workflow as `argo retry` would write it. */
+export function buildResetWorkflow(
+  workflow: Workflow,
+  { reset, compression, at }: Reset,
+): Workflow {
+  const { metadata, spec, status = {} } = workflow;
+  const conditions: Array<{ type?: string }> = Array.isArray(status.conditions)
+    ? status.conditions
+    : [];
+  return {
+    ...workflow,
+    metadata: { ...metadata, labels: omit(metadata.labels, ENDED_LABELS) },
+    spec: withoutShutdown(spec),
     status: {
       // Without a phase, Argo prepares the run as if it were new, and finds its volumes again.
       ...omit(status, [
@@ -63,7 +75,7 @@ export function buildRetriedWorkflow(
           'shutdown',
         ]),
       }),
-      startedAt: suspension.at,
+      startedAt: at,
       conditions: [
         ...conditions.filter(({ type }) => type !== 'Completed'),
         { type: 'Completed', status: 'False' },

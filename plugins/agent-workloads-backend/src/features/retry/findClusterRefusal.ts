@@ -1,5 +1,6 @@
 import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
 import type { Workflow } from '../../core/domain/argo/types';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
 
 const POLICY = 'agent-workloads-terms';
 const UPDATE =
@@ -17,8 +18,8 @@ export async function findClusterRefusal(
   const { status } = await store.replaceStatus(stored, probe, dryRun);
   if (!status?.retriedBy)
     return `The AgentWorkload CRD in the cluster is too old for retries. ${UPDATE}`;
-  if (!(await store.mayDeletePods(namespace)))
-    return `Retries aren't enabled in ${namespace}, because Backstage may not delete the failed pods. An administrator can enable them with kubectl apply -n ${namespace} -f install/connected-retry.yaml`;
+  const missingRole = await findMissingRole(store, namespace);
+  if (missingRole) return missingRole;
   try {
     await store.replaceWorkflow(retried, dryRun);
     return undefined;
@@ -26,4 +27,12 @@ export async function findClusterRefusal(
     if (!String(error).includes(POLICY)) throw error;
     return `The admission policy ${POLICY} in the cluster is too old for retries. ${UPDATE}`;
   }
+}
+
+export async function findMissingRole(
+  store: ClusterStore,
+  namespace: string,
+): Promise<string | undefined> {
+  if (await store.mayDeletePods(namespace)) return undefined;
+  return `Retries aren't enabled in ${namespace}, because Backstage may not delete the failed pods. An administrator can enable them with kubectl apply -n ${namespace} -f install/connected-retry.yaml`;
 }

@@ -1,10 +1,9 @@
-import { limitToConnection } from '../../core/api/artifacts/limitToConnection';
 import type { ReadContext } from '../../core/api/artifacts/readArtifacts';
-import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import type { WorkloadRef } from '../../core/api/permissions/resource';
+import { loadAttempt } from '../../core/api/workloads/readWorkloads';
 import { hasFailed } from '../../core/domain/argo/nodes/hasFailed';
 import type { NodeReset } from '../../core/domain/argo/nodes/resetNodes';
 import { getErrorMessage } from '../../core/domain/text';
-import { getConnection } from '../../core/kube/namespaces/getConnection';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
 import type { AttemptRecord } from '../../core/storage/history/records';
 import { mapLimited } from '../../core/storage/runFiles/mapLimited';
@@ -16,19 +15,13 @@ const CONCURRENCY = 4;
 /** A retry deletes the failed pods, and its steps overwrite the stored logs. So the archive keeps how they ended. */
 export async function keepFailedLogs(
   context: ReadContext,
-  live: LiveWorkload,
+  ref: WorkloadRef & { attempt: number },
   { removed }: NodeReset,
 ): Promise<NonNullable<AttemptRecord['replacedSteps']>> {
-  const { resource, attempt, store } = live;
   const replaced: Record<string, { log?: string }> = Object.fromEntries(
     [...removed].map(id => [id, {}]),
   );
-  const found = await context.attempts.getLive(live, attempt);
-  if (!found) return replaced;
-  const snapshot = limitToConnection(
-    found,
-    getConnection(store, resource.namespace),
-  );
+  const snapshot = await loadAttempt(context, ref);
   const ids = snapshot.view.nodes
     .filter(step => removed.has(step.id) && step.type === 'Pod')
     .sort((a, b) => Number(hasFailed(b)) - Number(hasFailed(a)))
@@ -37,7 +30,7 @@ export async function keepFailedLogs(
   await mapLimited(ids, CONCURRENCY, async nodeId => {
     const log = await readLogEnd(
       context,
-      { ...resource, attempt, nodeId },
+      { ...ref, nodeId },
       snapshot,
       context,
     ).catch(error => {

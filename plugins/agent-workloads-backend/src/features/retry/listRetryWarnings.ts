@@ -20,8 +20,12 @@ export function listRetryWarnings(
   failed: Workflow,
   reset: NodeReset,
 ): string[] {
+  return [describeOtherRun(live) ?? [], listStepWarnings(failed, reset)].flat();
+}
+
+/** The steps that may have undone work since the failure. */
+export function listStepWarnings(failed: Workflow, reset: NodeReset): string[] {
   return [
-    describeOtherRun(live),
     describeLaterStep(failed, reset),
     describeRunHooks(failed, reset),
   ].flatMap(warning => warning ?? []);

@@ -4,6 +4,7 @@ import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import { aGate } from '../../testUtils/aGate';
 import { aFailedJob, FAILED_AT } from './__testUtils__/aFailedJob';
 import { planReset } from './planReset';
+import { planSuspension } from './planSuspension';
 
 function plan({ inRun = false, inRecord = false, next = 'verify' }) {
   const { workflow, nodes } = aFailedJob({
@@ -15,14 +16,17 @@ function plan({ inRun = false, inRecord = false, next = 'verify' }) {
     spec: workflow.status?.storedWorkflowTemplateSpec,
   } as WorkflowTemplate;
   const run = { name: 'run', nodes, graph: [], gates: inRun ? [{}] : [] };
-  return planReset(workflow, {
+  const facts = {
     run: run as unknown as Run,
     record: { attempt: 1, status: inRecord ? { gates: [aGate()] } : {} },
     template,
     lookup: () => template,
     connection: aConnectedNamespace(),
     now: new Date(FAILED_AT),
-  });
+  };
+  const reset = planReset(workflow, facts);
+  if (typeof reset === 'string') throw new Error(reset);
+  return { suspension: planSuspension(workflow, reset, facts) };
 }
 
 it.each([

@@ -7,18 +7,12 @@ import {
   type NodeReset,
 } from '../../core/domain/argo/nodes/resetNodes';
 import type { TemplateLookup } from '../../core/domain/argo/templates/resolveTemplate';
-import type { Workflow, WorkflowTemplate } from '../../core/domain/argo/types';
+import type { Workflow } from '../../core/domain/argo/types';
 import { formatStepNames } from '../../core/domain/formatStepNames';
 import type { Connection } from '../../core/domain/pipeline/connected/Connection';
-import { matchStartRules } from '../../core/domain/rules/approval/matchStartRules';
 import type { Run } from '../../core/domain/run/Run';
-import {
-  countStartedSteps,
-  type Suspension,
-} from '../../core/domain/run/start/suspension';
 import { listRemainingSteps } from '../../core/domain/run/suspend/listReleasedSteps';
 import { toKubeTimestamp } from '../../core/domain/time';
-import type { AttemptRecord } from '../../core/storage/history/records';
 import { checkTemplateEdits } from './checkTemplateEdits';
 import { findResetRefusal } from './findResetRefusal';
 import {
@@ -32,24 +26,25 @@ export interface ResetPlan {
   reset: NodeReset;
   compression?: NodeCompression;
   steps: RetriedSteps;
-  suspension: Suspension;
+  /** The start of the new attempt. */
+  at: string;
+  /** Until then, Argo could kill a new pod in place of an interrupted one. */
+  killTime?: string;
   reachesSuspend: boolean;
   warning?: string;
 }
 
 interface FailedAttempt {
   run: Run;
-  record: Pick<AttemptRecord, 'attempt' | 'status'>;
-  template: WorkflowTemplate | undefined;
   lookup: TemplateLookup;
   connection: Connection;
   now: Date;
 }
 
-/** Decides what a retry runs, and whether it waits at a start gate. Returns the reason if the Workflow rules it out. */
+/** Decides what a retry runs. Returns the reason if the Workflow rules it out. */
 export function planReset(
   failed: Workflow,
-  { run, record, template, lookup, connection, now }: FailedAttempt,
+  { run, lookup, connection, now }: FailedAttempt,
 ): ResetPlan | string {
   const reading = readNodes(failed.status);
   if ('problem' in reading)
@@ -63,7 +58,6 @@ export function planReset(
   const remaining = listRemainingSteps(failed, reset.nodes);
 
   const edits = checkTemplateEdits(failed, remaining, { lookup, connection });
-  if (!template) return edits.refusal ?? "The run's template is gone";
   if (edits.refusal) {
     const kept = listKeptSteps(run, reset);
     return kept.length > 0
@@ -78,33 +72,12 @@ export function planReset(
     findPodGCRefusal(failed, replaced, now);
   if (refusal) return refusal;
 
-  const steps = listRetriedSteps(run, reset, remaining);
-  const parameters = Object.fromEntries(
-    (failed.spec.arguments?.parameters ?? []).map(each => [
-      each.name,
-      each.value ?? '',
-    ]),
-  );
-  const notBefore = findKillTime(failed, replaced);
   return {
     reset,
     compression,
-    steps,
-    suspension: {
-      attempt: record.attempt + 1,
-      at,
-      hasGate:
-        run.gates.length > 0 ||
-        Boolean(record.status.gates?.length) ||
-        matchStartRules({ connection, template, lookup, parameters }).length >
-          0,
-      retry: {
-        keptSteps: countStartedSteps(Object.values(reset.nodes)),
-        steps: [...steps.failedSteps, ...steps.laterSteps],
-        ...(steps.isIncomplete && { isIncomplete: true }),
-        ...(notBefore && { notBefore }),
-      },
-    },
+    steps: listRetriedSteps(run, reset, remaining),
+    at,
+    killTime: findKillTime(failed, replaced),
     reachesSuspend: remaining.reachesSuspend,
     warning: edits.warning,
   };

@@ -67,7 +67,7 @@ function addToEnd({ status }: Workflow, seconds: number): Date {
 }
 
 /** Rounds up, so that the wait is over by then. */
-function formatWait(ms: number): string {
+export function formatWait(ms: number): string {
   const seconds = Math.ceil(ms / 1000);
   const minutes = Math.ceil(seconds / 60);
   if (minutes > 120) return `${Math.ceil(minutes / 60)} hours`;

@@ -80,7 +80,11 @@ export async function retryRun(
     const target = toStopTarget(live.store.name, live.workload);
     const replacedSteps =
       answer.record.replacedSteps ??
-      (await keepFailedLogs(context, live, answer.reset));
+      (await keepFailedLogs(
+        context,
+        { ...live.resource, attempt },
+        answer.reset,
+      ));
     await context.history.upsert({ ...answer.record, replacedSteps });
     await assertAdmitted(context.admit, { operation: 'runAgain', target });
     await live.store.replaceWorkflow(answer.workflow);

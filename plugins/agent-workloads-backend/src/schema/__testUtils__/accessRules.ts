@@ -2,6 +2,7 @@ import { aCronWorkflow } from '../../features/jobs/__testUtils__/aCronWorkflow';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import type { CallerKind } from './callers';
 import {
+  ADA,
   aPipeline,
   BATCH,
   GRACE,
@@ -102,7 +103,11 @@ const cronWorkflow = ({ store }: BusyPortal): Call => {
   const path = { namespace: 'jobs-b', name: 'backup' };
   store.connections.set(
     path.namespace,
-    aConnectedNamespace({ namespace: path.namespace, showAllRuns: true }),
+    aConnectedNamespace({
+      namespace: path.namespace,
+      showAllRuns: true,
+      operators: [ADA],
+    }),
   );
   const conditions = [{ type: 'SpecError', status: 'True', message: 'Bad' }];
   store.cronWorkflows.receive(aCronWorkflow(path, {}, { conditions }), false);
@@ -326,6 +331,7 @@ export const ACCESS_RULES: Record<string, AccessRule> = {
     ...anyone(['read'], cronWorkflow),
     reveals: ['artifact.read'],
   },
+  runCronWorkflow: users(['read', 'create'], cronWorkflow),
   listSchedules: list(['read']),
   getSchedule: anyone(['read'], schedule),
   createSchedule: users(['schedule', 'create'], ({ launch }) => ({

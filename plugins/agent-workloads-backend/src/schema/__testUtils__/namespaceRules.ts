@@ -65,6 +65,13 @@ const WRITE: NamespaceRule = {
 };
 const WRITE_TO_RUN: NamespaceRule = { ...WRITE, 'read-only': 409 };
 
+const RUN_CRON_WORKFLOW: NamespaceRule = {
+  ...WRITE_TO_RUN,
+  'pattern, watches forbidden': 503,
+  environment: 404,
+  'environment, not listed yet': 404,
+};
+
 const LAUNCH: NamespaceRule = {
   ...READ,
   unmanaged: 400,
@@ -181,6 +188,7 @@ export const NAMESPACE_RULES: Record<string, NamespaceRule> = {
   getWorkloadApproval: ATTEMPT,
   createBatch: onlyEnvironments(LAUNCH),
 
+  runCronWorkflow: RUN_CRON_WORKFLOW,
   getJob: CRON_WORKFLOW,
   getCronWorkflow: CRON_WORKFLOW,
   createSchedule: LAUNCH,

@@ -148,6 +148,7 @@ function putConnection({ store }: Portal, settings: Partial<Connection>): void {
     templates: [{ name: '*', parameters: ['*'] }],
     artifacts: { bucket: 'artifacts', prefix: '' },
     showAllRuns: true,
+    operators: [ADA],
     ...settings,
   });
   if (connection.pattern)

@@ -31,7 +31,10 @@ type NewerRun = NonNullable<GateContext['newerRuns']>[number];
 
 /** The run that could undo the work of newer ones. */
 export interface OwnRun {
-  live: LiveWorkload;
+  live: Pick<
+    LiveWorkload,
+    'store' | 'resource' | 'uid' | 'clusterUid' | 'spec' | 'seals'
+  >;
   values: AttemptValues;
   /** When its values first started. */
   since: string;
@@ -140,14 +143,24 @@ async function getOwnMask(
   context: ReadContext,
   { live, values, waiting }: OwnRun,
 ): Promise<TextMask> {
-  const last =
-    waiting?.snapshot ?? (await context.attempts.getLive(live, live.attempt));
+  const last = waiting?.snapshot ?? (await readLastAttempt(context, live));
   const maskLast = last && (await getAttemptMask(context, last));
   const maskNext = createRunMask(
     await context.getSecrets(live.resource),
     values.parameters ?? [],
   );
   return (text, name) => maskNext(maskLast?.(text, name) ?? text, name);
+}
+
+/** An outside run can be repeated after its workload has left the cluster. */
+async function readLastAttempt(
+  { attempts, history, liveWorkloads }: ReadContext,
+  { resource, uid }: OwnRun['live'],
+): Promise<AttemptSnapshot | undefined> {
+  const live = liveWorkloads.find({ ...resource, uid });
+  if (live) return attempts.getLive(live, live.attempt);
+  const record = await history.findByName({ ...resource, uid });
+  return record && attempts.fromRecord(record);
 }
 
 /** When the values of another run first started. Undefined if that was with its own Workflow. */

@@ -7,7 +7,7 @@ import {
 } from '../../storage/WatermarkStore';
 import type { ReadContext } from '../artifacts/readArtifacts';
 import type { GateContext } from '../artifacts/showGateValues';
-import type { LiveWorkload } from '../workloads/LiveWorkloads';
+import type { OwnRun } from './describeNewerRuns';
 
 export interface SearchOutcome {
   since: string;
@@ -22,7 +22,7 @@ export interface SearchOutcome {
 /** Why a search for newer runs may have missed one, the gravest reason first. Finding nothing doesn't prove that nothing ran. */
 export async function findNewerRunsGap(
   context: ReadContext,
-  live: LiveWorkload,
+  live: OwnRun['live'],
   { since, isCut, isForAllRuns, isQuick }: SearchOutcome,
 ): Promise<GateContext['newerRunsGap']> {
   const { seals, resource } = live;
@@ -42,7 +42,7 @@ export async function findNewerRunsGap(
 /** True if `showAllRuns` has covered the workload's template since this time, and the archive still has those runs. */
 async function hasRecordedAllRuns(
   { db, clock }: ReadContext,
-  { store, resource, spec }: LiveWorkload,
+  { store, resource, spec }: OwnRun['live'],
   since: string,
 ): Promise<boolean> {
   const { namespace } = resource;

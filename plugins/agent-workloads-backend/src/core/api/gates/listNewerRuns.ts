@@ -6,13 +6,13 @@ import {
 import { isStartGate } from '../../domain/run/start/startGateId';
 import type { AttemptValues } from '../../domain/workload/attemptValues';
 import { resolveLineage, type Lineage } from '../../domain/workload/lineage';
+import { mayHaveRepair } from '../../domain/workload/repairs/Repair';
 import { getConnection } from '../../kube/namespaces/getConnection';
 import type { AttemptRecord } from '../../storage/history/History';
 import { readAttemptHistory } from '../../storage/history/readAttemptHistory';
 import type { ReadContext } from '../artifacts/readArtifacts';
 import type { GateContext } from '../artifacts/showGateValues';
 import type { AttemptSnapshot } from '../workloads/AttemptReader';
-import type { LiveWorkload } from '../workloads/LiveWorkloads';
 import { describeNewerRuns, type OwnRun } from './describeNewerRuns';
 import { findNewerRuns, type FoundRun } from './findNewerRuns';
 import { findNewerRunsGap } from './findNewerRunsGap';
@@ -42,7 +42,15 @@ export async function listNewerRuns(
   const history = readAttemptHistory(live, records);
   const known =
     isRepeated && history.attempts.find(each => each.attempt === live.attempt);
-  const since = (known && resolveLineage(known, history).since) || createdAt;
+  const [repair] =
+    live.workflow && !live.kind.isLaunched && mayHaveRepair(live.workflow)
+      ? await context.repairs.list({
+          ...live.workflow.metadata,
+          clusterUid: live.clusterUid,
+        })
+      : [];
+  const since =
+    (known ? resolveLineage(known, history) : repair)?.since ?? createdAt;
   const search = {
     live,
     snapshot,
@@ -69,7 +77,7 @@ export async function listNewerRuns(
 /** The newer runs of the template, for the attempt that Retry or Run again would start. */
 export async function previewNewerRuns(
   context: ReadContext,
-  live: LiveWorkload,
+  live: OwnRun['live'],
   { lineage: { since }, ...values }: AttemptValues & { lineage: Lineage },
 ): Promise<NewerRuns> {
   if (!getConnection(live.store, live.resource.namespace) || !since) return {};

@@ -1,16 +1,10 @@
 import type { Router } from 'express';
 import type {
   RequestResult,
-  RunAgainRequest,
   StopRunRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { hasErrorName } from '../../runtime/hasErrorName';
-import {
-  deleteWorkload,
-  runWorkloadAgain,
-  stopWorkload,
-} from '../workloads/controlWorkload';
-import { previewRunAgain } from '../workloads/previewRunAgain';
+import { deleteWorkload, stopWorkload } from '../workloads/controlWorkload';
 import { revokeRemovedRequest } from '../gates/revokeRemovedRequest';
 import type { CoreServices } from '../../wiring/createCoreServices';
 import type { HttpCaller, RouteHelpers } from './handlers';
@@ -23,34 +17,13 @@ import {
 const PATH = '/workloads/:cluster/:namespace/:name';
 const resultMeta = ({ changed }: RequestResult) => ({ changed });
 
-/** Runs workloads again, stops and deletes them. */
+/** Stops and deletes workloads. */
 export function addControlRoutes(
   services: CoreServices,
   router: Router,
-  { read, mutate }: RouteHelpers,
+  { mutate }: RouteHelpers,
 ): void {
   const as = (caller: HttpCaller) => ({ ...services, ...caller });
-  router.get(
-    `${PATH}/run-again`,
-    read((req, caller) =>
-      previewRunAgain({ ...services, ...caller }, parseWorkloadParams(req)),
-    ),
-  );
-
-  router.post(
-    `${PATH}/run-again`,
-    mutate(req => {
-      const body: RunAgainRequest = req.body;
-      return {
-        eventId: 'workload-run-again',
-        meta: { attempt: body.attempt },
-        act: caller =>
-          runWorkloadAgain(as(caller), parseWorkloadParams(req), body),
-        resultMeta,
-      };
-    }),
-  );
-
   router.post(
     `${PATH}/stop`,
     mutate(req => {

@@ -6,6 +6,9 @@ import {
   isNamedByLabels,
   readRetrierLabels,
 } from '../../domain/run/creatorLabels';
+import { listRepairAuthors } from '../../domain/workload/repairs/Repair';
+import type { RepairStore } from '../../storage/RepairStore';
+import { includesRef } from '../permissions/refs';
 import { type CatalogAccess, readEntity } from '../targets/readEntity';
 import type { LiveWorkload } from './LiveWorkloads';
 
@@ -27,14 +30,20 @@ export async function lookUpCreator(
   };
 }
 
-/** True if Argo's labels say that this user started an external run, or its current attempt. */
+/** True if this user started an external run, its current attempt, or a run that an operator repeated with it. */
 export async function hasCreatedRun(
-  services: CatalogAccess,
-  { kind, workflow, status }: LiveWorkload,
+  services: CatalogAccess & { repairs: RepairStore },
+  { kind, workflow, status, clusterUid }: LiveWorkload,
   user: string,
 ): Promise<boolean> {
   if (kind.isLaunched || !workflow) return false;
+  const repairs = await services.repairs.list({
+    ...workflow.metadata,
+    clusterUid,
+  });
+  if (includesRef(listRepairAuthors(repairs), user)) return true;
   const labels = [
+    ...repairs.flatMap(({ authorLabels }) => authorLabels),
     ...listCreatorValues(workflow),
     // An outdated CRD drops the field.
     ...(status.retriedBy?.labels ?? readRetrierLabels(workflow)),

@@ -37,7 +37,7 @@ import {
   type CallerWith,
 } from './CallerResolver';
 import { collectFilterValues } from './collectFilterValues';
-import { describeEndedWorkflow } from './describeEndedWorkflow';
+import { describeOutsideRun } from './describeOutsideRun';
 import {
   type EarlierMatches,
   findEarlierMatches,
@@ -244,15 +244,12 @@ export async function getWorkload(
       },
     }),
   });
-  const shown = withMaskedSpec(context, detail, {
+  const masked = withMaskedSpec(context, detail, {
     snapshot,
     records: archived,
     caller,
   });
-  shown.external &&= {
-    ...shown.external,
-    ...(await describeEndedWorkflow(context.clusters, newest)),
-  };
+  const shown = await describeOutsideRun(context, newest, masked, caller);
   const labels = newest.batch ? { [LABELS.batch]: newest.batch } : undefined;
   const metadata = { name: ref.name, uid, labels };
   return withReplacement(context, { metadata }, shown);
@@ -274,10 +271,10 @@ async function getEarlierAttempt(
     [],
     buildViewContext(services, caller),
   );
-  return {
+  return describeOutsideRun(services, snapshot, {
     ...withMaskedSpec(services, detail, { snapshot, caller }),
     ...(usage && { usage }),
-  };
+  });
 }
 
 /** Adds problems with approvers to the gates that wait for people. */

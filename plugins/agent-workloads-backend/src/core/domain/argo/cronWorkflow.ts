@@ -23,7 +23,10 @@ export interface CronWorkflow {
     /** An expression that Argo evaluates at each scheduled time. */
     when?: string;
     workflowSpec?: ArgoWorkflowSpec;
-    workflowMetadata?: Pick<ObjectMeta, 'labels' | 'annotations'>;
+    workflowMetadata?: Pick<
+      ObjectMeta,
+      'labels' | 'annotations' | 'finalizers'
+    >;
   };
   status?: {
     /** `Stopped` once its `stopStrategy` has applied. */

@@ -1,6 +1,7 @@
 import type { Workflow } from '../argo/types';
 
 const CREATOR = 'workflows.argoproj.io/creator';
+const ACTION = 'workflows.argoproj.io/action';
 const MAX_LABEL_LENGTH = 63;
 
 /** Argo Server sets these labels from the claims of whoever submits a Workflow. */
@@ -30,8 +31,35 @@ export function buildCreatorLabels({
   );
 }
 
+/** Names a user as Argo Server does: as the creator of a new Workflow, or as who retried one. */
+export function withUserLabels(
+  workflow: Workflow,
+  user: Creator,
+  isRetry: boolean,
+): Workflow {
+  const rename = (label: string) => (isRetry ? toActorLabel(label) : label);
+  const replaced = [ACTION, ...Object.values(CREATOR_LABELS).map(rename)];
+  const labels = Object.fromEntries([
+    ...Object.entries(workflow.metadata.labels ?? {}).filter(
+      ([label]) => !replaced.includes(label),
+    ),
+    ...Object.entries(buildCreatorLabels(user)).map(([label, value]) => [
+      rename(label),
+      value,
+    ]),
+    ...(isRetry ? [[ACTION, 'Retry']] : []),
+  ]);
+  return { ...workflow, metadata: { ...workflow.metadata, labels } };
+}
+
+function toActorLabel(creatorLabel: string): string {
+  return creatorLabel.replace('/creator', '/actor');
+}
+
 /** Anybody who creates a Workflow can set these labels, so they may only take a permission away. */
-export function listCreatorValues({ metadata }: Workflow): string[] {
+export function listCreatorValues({
+  metadata,
+}: Pick<Workflow, 'metadata'>): string[] {
   return Object.values(CREATOR_LABELS).flatMap(
     label => metadata.labels?.[label] || [],
   );
@@ -40,9 +68,9 @@ export function listCreatorValues({ metadata }: Workflow): string[] {
 /** Since 3.7.7, Argo Server names whoever acted on a Workflow last. Empty unless that was a retry. */
 export function readRetrierLabels({ metadata }: Workflow): string[] {
   const { labels = {} } = metadata;
-  if (labels['workflows.argoproj.io/action'] !== 'Retry') return [];
+  if (labels[ACTION] !== 'Retry') return [];
   return Object.values(CREATOR_LABELS).flatMap(
-    label => labels[label.replace('/creator', '/actor')] || [],
+    label => labels[toActorLabel(label)] || [],
   );
 }
 

@@ -24,9 +24,9 @@ export function applyEmergencyStops(
 ): ObservedWorkload {
   const { stops, stop, seals, attempt } = observed;
   if (!stops.blocker && stops.periods.length === 0) return observed;
-  // The admission check holds its approvals, and everything else is up to its team.
-  if (!observed.kind.isLaunched || observed.connection?.readOnly)
-    return observed;
+  // The admission check holds the approvals of what a team started itself, and everything else is up to the team.
+  const isOurs = observed.kind.isLaunched || observed.isRepair;
+  if (!isOurs || observed.connection?.readOnly) return observed;
   const period = stop ? undefined : findEndingPeriod(observed, stops.periods);
   if (!period) {
     const gates = observed.gates.map(gate => moveDeadline(observed, gate));

@@ -108,7 +108,7 @@ export function listSeriesNames({ metadata, spec }: Workflow): string[] {
   const names = [
     spec.workflowTemplateRef?.name,
     readTrigger(metadata).cronWorkflow,
-    'generateName' in metadata
+    metadata.generateName !== undefined
       ? String(metadata.generateName).replace(/[-.]+$/, '')
       : undefined,
   ].flatMap(name => name ?? []);

@@ -76,6 +76,8 @@ export interface ObservedWorkload {
   lostReason?: string;
   /** Who began this attempt of an external run with a retry in Argo. */
   retriedBy?: AgentWorkloadStatus['retriedBy'];
+  /** True if an operator began this attempt of an external run. Only set if there have been emergency stops. */
+  isRepair?: boolean;
   /** Who is removing the environment. */
   removedBy?: string;
   lookup: TemplateLookup;

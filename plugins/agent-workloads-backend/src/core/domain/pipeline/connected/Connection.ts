@@ -30,6 +30,8 @@ export interface Connection {
   excludedSteps: string[];
   /** If true, runs that start elsewhere are recorded even if they reach no gate. */
   showAllRuns?: boolean;
+  /** The users and groups who may run its CronWorkflows, and repeat its failed outside runs. */
+  operators?: string[];
   /** Patterns for the templates and CronWorkflows whose runs `showAllRuns` leaves out. */
   excludedRuns?: string[];
   /** Whether its templates are in the catalog. By default, only those of an exact entry are. */

@@ -41,7 +41,7 @@ export function findLauncherDenial(
   ].join(', and ');
 }
 
-function includesLauncher(list: string[], launcher: Launcher): boolean {
+export function includesLauncher(list: string[], launcher: Launcher): boolean {
   if ('service' in launcher)
     return !isUserOrGroup(launcher.service) && list.includes(launcher.service);
   const refs = [launcher.userEntityRef, ...launcher.ownershipEntityRefs].map(
@@ -52,7 +52,7 @@ function includesLauncher(list: string[], launcher: Launcher): boolean {
   );
 }
 
-function formatLaunchers(list: string[]): string {
+export function formatLaunchers(list: string[]): string {
   return new Intl.ListFormat('en', { type: 'disjunction' }).format(
     list.map(entry => (isUserOrGroup(entry) ? entry : `the service ${entry}`)),
   );

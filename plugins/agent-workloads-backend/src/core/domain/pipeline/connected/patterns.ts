@@ -77,6 +77,7 @@ export function replacePlaceholders(connection: Connection): Connection {
     ...connection,
     ...(connection.pattern && { asConfigured: { approvers, approvalRules } }),
     approvers: withOwner(approvers),
+    ...(connection.operators && { operators: withOwner(connection.operators) }),
     approvalRules: approvalRules.map(rule => ({
       ...rule,
       approvers: withOwner(rule.approvers),

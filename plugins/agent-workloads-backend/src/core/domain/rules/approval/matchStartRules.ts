@@ -1,5 +1,9 @@
 import { listScopes } from '../../argo/nodes/listScopes';
-import type { ApprovalRule } from '../../pipeline/connected/Connection';
+import type { Workflow } from '../../argo/types';
+import type {
+  ApprovalRule,
+  Connection,
+} from '../../pipeline/connected/Connection';
 import { groupBy } from '../../groupBy';
 import {
   planStartedWorkflow,
@@ -17,12 +21,9 @@ export function matchStartRules(launch: PlannedLaunch): GateRule[] {
   );
   if (rules.length === 0) return [];
   try {
-    const workflow = planStartedWorkflow(launch);
-    const gate = buildStartGateNode(workflow, {}, { attempt: 1, at: '' });
-    return matchApprovalRules(
-      rules,
-      readStartSite(workflow, {}, gate),
-      listScopes(workflow, {}, gate).flatMap(({ values }) => values),
+    return matchWorkflowStartRules(
+      launch.connection,
+      planStartedWorkflow(launch),
     );
   } catch {
     // Argo's minimal CRDs accept fields of any type.
@@ -30,6 +31,19 @@ export function matchStartRules(launch: PlannedLaunch): GateRule[] {
       matchUnreadable(rule, launch.template.metadata.name),
     );
   }
+}
+
+/** The same for a Workflow that has its stored templates. Throws if it is malformed. */
+export function matchWorkflowStartRules(
+  { approvalRules }: Connection,
+  workflow: Workflow,
+): GateRule[] {
+  const gate = buildStartGateNode(workflow, {}, { attempt: 1, at: '' });
+  return matchApprovalRules(
+    approvalRules.filter(rule => rule.beforeStart),
+    readStartSite(workflow, {}, gate),
+    listScopes(workflow, {}, gate).flatMap(({ values }) => values),
+  );
 }
 
 function matchUnreadable(

@@ -1,0 +1,23 @@
+import type { Workflow } from '../domain/argo/types';
+import {
+  findAttemptRepair,
+  mayHaveRepair,
+} from '../domain/workload/repairs/Repair';
+import type { RepairStore } from '../storage/RepairStore';
+
+/** True if an operator began this attempt of an outside run. Without the database, Argo's labels decide, so that a stop still ends it. */
+export async function wasStartedByOperator(
+  repairs: RepairStore,
+  {
+    clusterUid,
+    attempt,
+    workflow,
+  }: { clusterUid: string; attempt: number; workflow?: Workflow },
+): Promise<boolean> {
+  if (!workflow || !mayHaveRepair(workflow)) return false;
+  const { startedAt } = workflow.status ?? {};
+  return repairs.list({ ...workflow.metadata, clusterUid }).then(
+    all => findAttemptRepair(all, { attempt, startedAt }) !== undefined,
+    () => true,
+  );
+}

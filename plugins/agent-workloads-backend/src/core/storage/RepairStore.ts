@@ -1,0 +1,96 @@
+import type { Knex } from 'knex';
+import type { Repair } from '../domain/workload/repairs/Repair';
+
+/** Names an Argo Workflow, which may not exist yet. */
+export interface WorkflowKey {
+  clusterUid: string;
+  namespace: string;
+  name: string;
+}
+
+interface Row {
+  cluster_uid: string;
+  namespace: string;
+  workflow_name: string;
+  retried_at: string;
+  cron_workflow: string | null;
+  requested_at: string;
+  is_written: boolean;
+  repair: string;
+}
+
+const TABLE = 'repairs';
+
+/** What operators have started, or are about to. A row stays if its write fails, because that may have happened anyway. */
+export class RepairStore {
+  readonly #db: Knex;
+
+  constructor(db: Knex) {
+    this.#db = db;
+  }
+
+  async add(
+    key: WorkflowKey,
+    repair: Repair,
+    { cronWorkflow, now }: { cronWorkflow?: string; now: Date },
+  ): Promise<void> {
+    await this.#db<Row>(TABLE)
+      .insert({
+        ...toColumns(key),
+        retried_at: repair.retriedAt ?? '',
+        cron_workflow: cronWorkflow ?? null,
+        requested_at: now.toISOString(),
+        is_written: false,
+        repair: JSON.stringify(repair),
+      })
+      .onConflict(['cluster_uid', 'namespace', 'workflow_name', 'retried_at'])
+      .merge(['requested_at']);
+  }
+
+  /** Keeps a repeated request from creating the Workflow again after Argo has deleted it. */
+  async markWritten(key: WorkflowKey): Promise<void> {
+    await this.#db<Row>(TABLE)
+      .where(toColumns(key))
+      .update({ is_written: true });
+  }
+
+  async list(
+    key: WorkflowKey,
+  ): Promise<Array<Repair & { isWritten: boolean }>> {
+    const rows = await this.#db<Row>(TABLE)
+      .where(toColumns(key))
+      .orderBy('retried_at');
+    return rows.map(row => ({
+      ...JSON.parse(row.repair),
+      isWritten: Boolean(row.is_written),
+    }));
+  }
+
+  /** The name of another Workflow of this CronWorkflow that somebody has asked for since this time. */
+  async findOtherRequest(
+    { clusterUid, namespace, name }: WorkflowKey,
+    cronWorkflow: string,
+    since: Date,
+  ): Promise<string | undefined> {
+    const row = await this.#db<Row>(TABLE)
+      .where({
+        cluster_uid: clusterUid,
+        namespace,
+        cron_workflow: cronWorkflow,
+      })
+      .whereNot({ workflow_name: name })
+      .where('requested_at', '>', since.toISOString())
+      .first();
+    return row?.workflow_name;
+  }
+
+  async prune(before: Date): Promise<void> {
+    await this.#db<Row>(TABLE)
+      .where('requested_at', '<', before.toISOString())
+      .delete();
+  }
+}
+
+function toColumns({ clusterUid, namespace, name }: WorkflowKey): Partial<Row> {
+  return { cluster_uid: clusterUid, namespace, workflow_name: name };
+}

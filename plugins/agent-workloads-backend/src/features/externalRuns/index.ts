@@ -1,0 +1,2 @@
+export { getPipelineName } from './buildExternalWorkload';
+export { createExternalWorkload } from './createExternalWorkload';

@@ -1,0 +1,1 @@
+export { findRunNowRefusals } from './operators/runCronWorkflow';

@@ -1,0 +1,69 @@
+import type {
+  RequestResult,
+  RunAgainPreview,
+  RunAgainRequest,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ConflictError } from '@backstage/errors';
+import type { ReadContext } from '../../../core/api/artifacts/readArtifacts';
+import { findRerunRefusal } from '../../../core/api/workloads/describeOutsideRun';
+import type { Workflow } from '../../../core/domain/argo/types';
+import { buildResubmittedWorkflow } from '../../../core/domain/workload/repairs/buildNewWorkflow';
+import { findNewerRuns, inheritFromRun, type OutsideRun } from './OutsideRun';
+import {
+  createRepairWorkflow,
+  findEarlierResult,
+  withRequestName,
+} from './writeRepair';
+
+export async function previewResubmission(
+  context: ReadContext,
+  run: OutsideRun,
+): Promise<RunAgainPreview> {
+  const failed = await run.readWorkflow();
+  if (!failed) return { approverProblems: [] };
+  return {
+    approverProblems: [],
+    steps: describeSteps(failed),
+    ...(await findNewerRuns(context, run, failed)),
+  };
+}
+
+/** Creates a new Workflow with the spec of a failed one, as `argo resubmit` does. Without a key, each attempt runs again only once. */
+export async function resubmitRun(
+  context: ReadContext,
+  run: OutsideRun,
+  { attempt, changes }: RunAgainRequest,
+  idempotencyKey: string | undefined,
+): Promise<RequestResult> {
+  const { by, record } = run;
+  if (changes)
+    throw new ConflictError(
+      'An outside run can only run again with the same values. Launch a copy to change them',
+    );
+  const failed = await run.readWorkflow();
+  const workflow =
+    failed &&
+    withRequestName(buildResubmittedWorkflow(failed), [
+      failed.metadata.uid,
+      ...(idempotencyKey ? [by, idempotencyKey] : [`${attempt}`]),
+    ]);
+  const earlier = workflow && (await findEarlierResult(context, run, workflow));
+  if (earlier) return earlier;
+  const refusal = findRerunRefusal(run, run, failed, 'RunAgain');
+  if (refusal || !failed || !workflow) throw refusal;
+  if (attempt !== record.attempt || !failed.status?.finishedAt)
+    throw new ConflictError(
+      'The run has been retried since you loaded it. Reload the page',
+    );
+  const inherited = await inheritFromRun(context, run, failed);
+  const repair = { operation: 'RunAgain' as const, by, ...inherited };
+  return createRepairWorkflow(context, run, { workflow, repair });
+}
+
+function describeSteps({ spec, status }: Workflow): RunAgainPreview['steps'] {
+  if (spec.workflowTemplateRef) return 'CurrentTemplate';
+  const references = Object.keys(status?.storedTemplates ?? {});
+  return references.some(key => /^(namespaced|cluster)\/[^/]/.test(key))
+    ? 'OwnWithReferences'
+    : 'Own';
+}
