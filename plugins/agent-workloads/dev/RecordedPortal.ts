@@ -2,6 +2,7 @@ import {
   AgentWorkloadsClient,
   ApiError,
   type ArtifactView,
+  type AttemptView,
   type ClusterView,
   type CronWorkflowView,
   type DecisionRequest,
@@ -48,6 +49,8 @@ export type Changes = {
   workloads?: WorkloadDetail[];
   /** Listed after the other workloads. */
   outsideRun?: OutsideRun;
+  /** The steps of workloads by their names, instead of the recorded ones. */
+  attempts?: ReadonlyMap<string, AttemptView>;
   /** A workload as an earlier attempt ran it. */
   earlier?: WorkloadDetail;
   /** What the steps of each attempt did. */
@@ -76,7 +79,7 @@ export type Changes = {
   setup?: SetupReport;
   /** What the review of a launch warns of. */
   warnings?: string[];
-  /** Other answers by path, or by `POST PATH` for batches and emergency stops. */
+  /** Other answers by path, or by `POST PATH` for changes. */
   answers?: ReadonlyMap<string, object>;
   /** Errors by the name of the file that can't be read. */
   unreadable?: ReadonlyMap<string, Error>;
@@ -320,12 +323,13 @@ class Answers {
   /** Runs without recorded steps have those of the run that waits. */
   #ofAttempt(path: string, query: URLSearchParams): unknown {
     const [run = '', rest = ''] = path.split('/attempts/');
-    const { phase, gateHistory, uid } = named(this.#workloads, run);
+    const { name, phase, gateHistory, uid } = named(this.#workloads, run);
     const { artifacts, results = [], unreadable } = this.#changes;
     const [, kind, nodeId, last, artifact = ''] = rest.split('/');
     const { outsideRun } = this.#changes;
     const outside = outsideRun?.workload.uid === uid ? outsideRun : undefined;
-    if (outside && !kind) return outside.attempt;
+    const steps = outside?.attempt ?? this.#changes.attempts?.get(name);
+    if (steps && !kind) return steps;
     if (outside && kind === 'artifacts') return { items: [] };
     if (kind === 'results') return { items: results };
     if (last === 'attestation')
@@ -362,8 +366,8 @@ class Answers {
 
   #change({ path, query, body, idempotencyKey, method }: Asked): unknown {
     const last = path.split('/').at(-1);
-    if (/^\/(batches|emergency-stops)/.test(path))
-      return this.#changes.answers?.get(`POST ${path}`);
+    const answer = this.#changes.answers?.get(`POST ${path}`);
+    if (answer || /^\/(batches|emergency-stops)/.test(path)) return answer;
     if (last === 'decisions')
       return this.#decide(path, body as DecisionRequest, idempotencyKey ?? '');
     if (last === 'trials')

@@ -18,6 +18,8 @@ export type OutsideRun = {
 
 export const OUTSIDE_RUN = '/embedded/infra/terraform-x7k2p';
 const ARGO_URL = 'https://argo.example.com/workflows/infra/terraform-x7k2p';
+const IS_OUTSIDE =
+  'This run started outside Backstage. Retry or resubmit it in Argo';
 const ADAM = 'user:default/adam';
 const STARTED_AT = new Date(Date.now() - 600_000).toISOString();
 const OPENED_AT = new Date(Date.now() - 480_000).toISOString();
@@ -201,7 +203,11 @@ export function anOutsideRun(
       conditions: [],
       attempts: [summary],
       controls: {
-        refusals: isOpen ? {} : { stop: 'The run has ended.' },
+        refusals: {
+          runAgain: IS_OUTSIDE,
+          retry: IS_OUTSIDE,
+          ...(!isOpen && { stop: 'The run has ended.' }),
+        },
         specDigest: '',
         specChanges: {},
       },

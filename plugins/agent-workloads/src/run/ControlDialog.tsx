@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
+import { useNavigate } from 'react-router-dom';
 import {
   type WorkloadDetail,
   type WorkloadSummary,
@@ -10,13 +11,19 @@ import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { Notice } from '../shared/components/Notice';
 import { asError } from '../shared/format/errors';
 import { useControl } from './useControl';
-import { getEffectText, getShownSpecChanges, isSpecChanged } from './controls';
+import {
+  getEffectText,
+  getShownSpecChanges,
+  isRepairable,
+  isSpecChanged,
+} from './controls';
 import { type ControlAction } from './controlActions';
 import { CompletedActions } from './CompletedActions';
 import { RunAgainChecks } from './RunAgainChecks';
 import { useIsCheckingRunAgain } from './useRunAgainPreview';
 import { type ChangedInputs, RunInputs } from './RunInputs';
 import { useIsGateless } from '../shared/hooks/useIsGateless';
+import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { useSubmitAttempts } from '../form/useSubmitAttempts';
 import { YamlSnippet } from '../shared/components/YamlSnippet';
@@ -49,6 +56,8 @@ export const ControlDialog = (props: {
   const t = useText();
   const classes = useStyles();
   const control = useControl();
+  const links = useLinks();
+  const navigate = useNavigate();
   const isGateless = useIsGateless(runs);
   const isChecking = useIsCheckingRunAgain();
   const [outcomes, setOutcomes] = useState<readonly Outcome[]>([]);
@@ -60,17 +69,24 @@ export const ControlDialog = (props: {
   const getId = findNeededIds(runs);
   const getName = (run: WorkloadSummary) =>
     [toHeadline(run.objective), getId(run)].filter(Boolean).join(' · ');
+  // Only its own page says which steps an outside run would repeat.
+  const isSkipped = (run: WorkloadSummary) =>
+    !displayed && action === 'runAgain' && run.external !== undefined;
   const applyToRun = async (run: WorkloadSummary): Promise<Outcome> => {
     const subject = { key: run.uid, name: getName(run) };
     try {
       const workload = displayed ?? (await control.getWorkload(run));
       if (!displayed && action === 'runAgain' && isSpecChanged(workload))
         throw new Error(t('control.specChangedElsewhere'));
-      const { changed, message } = await control.applyAction(
-        action,
-        workload,
-        inputs.changes,
-      );
+      if (isSkipped(run) && isRepairable(workload))
+        throw new Error(t('control.effect.runInArgo'));
+      const {
+        changed,
+        message,
+        workload: name,
+      } = await control.applyAction(action, workload, inputs.changes);
+      const { cluster, namespace } = run;
+      if (name) navigate(links.workload({ cluster, namespace, name }));
       return {
         ...subject,
         severity: changed ? 'success' : 'info',
@@ -99,7 +115,11 @@ export const ControlDialog = (props: {
   const [only] = runs;
   const keepsValues = Object.keys(inputs.changes ?? {}).length === 0;
   const effects = new Set(
-    runs.map(run => getEffectText(run, action, isGateless(run))),
+    runs.map(run =>
+      isSkipped(run)
+        ? 'control.effect.runInArgo'
+        : getEffectText(run, action, isGateless(run)),
+    ),
   );
   return (
     <ConfirmDialog
@@ -121,9 +141,12 @@ export const ControlDialog = (props: {
     >
       {isOpen && [...effects].map(key => <div key={key}>{t(key)}</div>)}
       {isOpen && action === 'runAgain' && keepsValues && !inputs.isRefused && (
-        <RunAgainChecks runs={runs} getName={getName} />
+        <RunAgainChecks
+          runs={runs.filter(run => !isSkipped(run))}
+          getName={getName}
+        />
       )}
-      {isOpen && displayed && action === 'runAgain' && (
+      {isOpen && displayed && !displayed.external && action === 'runAgain' && (
         <div ref={attempts.form} style={{ display: 'contents' }}>
           {displayed.gates.length > 0 && (
             <Notice severity="info">

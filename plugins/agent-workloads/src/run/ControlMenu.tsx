@@ -9,7 +9,12 @@ import { Link } from 'react-router-dom';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useIsGateless } from '../shared/hooks/useIsGateless';
 import { useText } from '../shared/hooks/useText';
-import { getEffectText, getDisabledReason, hasRetry } from './controls';
+import {
+  getEffectText,
+  getDisabledReason,
+  hasRetry,
+  hasRunAgain,
+} from './controls';
 import { CONTROL_ACTIONS, type ControlAction } from './controlActions';
 import { StopDialog } from '../stop/StopDialog';
 import { useStops } from '../stop/useStops';
@@ -54,14 +59,7 @@ export const ControlMenu = (props: {
       >
         <ListItemText
           primary={t(`control.${action}`)}
-          secondary={
-            refusal ??
-            t(
-              action === 'retry'
-                ? 'control.effect.retry'
-                : getEffectText(workload, action, isGateless),
-            )
-          }
+          secondary={refusal ?? t(getEffectText(workload, action, isGateless))}
         />
       </MenuItem>
     );
@@ -78,7 +76,7 @@ export const ControlMenu = (props: {
       </IconButton>
       <Menu open={anchor !== undefined} anchorEl={anchor} onClose={close}>
         {hasRetry(workload) && renderItem('retry')}
-        {!workload.external && renderItem(runAgainAction)}
+        {hasRunAgain(workload) && renderItem(runAgainAction)}
         {copyLink && (
           <MenuItem component={Link} to={copyLink} className={classes.item}>
             <ListItemText

@@ -60,6 +60,7 @@ function About(props: { workload: WorkloadDetail; workflowName?: string }) {
   const { name, owner, requester, cluster, namespace, createdAt, schedule } =
     workload;
   const links = useLinks();
+  const person = external?.repair?.by ?? requester;
   return (
     <Section title={t('workload.meta.title')}>
       <Definitions
@@ -77,8 +78,8 @@ function About(props: { workload: WorkloadDetail; workflowName?: string }) {
           [t('workload.meta.owner'), <EntityLink entityRef={owner} />],
           [
             t('workload.meta.requester'),
-            requester ? (
-              <EntityLink entityRef={requester} />
+            person ? (
+              <EntityLink entityRef={person} />
             ) : (
               t(
                 workload.external
@@ -87,7 +88,10 @@ function About(props: { workload: WorkloadDetail; workflowName?: string }) {
               )
             ),
           ],
-          [t('workload.meta.reportedCreator'), workload.external?.creator],
+          [
+            t('workload.meta.reportedCreator'),
+            external?.repair ? undefined : external?.creator,
+          ],
           [
             t('workload.meta.workflow'),
             external?.workflowName ?? (connection && props.workflowName),

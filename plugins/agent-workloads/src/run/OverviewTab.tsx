@@ -34,8 +34,8 @@ export const OverviewTab = ({ workload, attempt }: AttemptProps) => {
   const failure = record && (query.data || query.error) && (
     <FailureSection workload={workload} record={record} view={query.data} />
   );
-  const runAgain = query.data && workload.external && (
-    <RunAgainSection workload={workload} view={query.data} />
+  const runAgain = workload.external && (
+    <RunAgainSection workload={workload} attempt={attempt} />
   );
   return (
     <>

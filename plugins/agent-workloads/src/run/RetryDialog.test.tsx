@@ -18,7 +18,8 @@ async function renderFailedRun(change: Partial<WorkloadDetail> = {}) {
   const failed = { phase: 'Failed', state: 'Failed', external: undefined };
   const orchestration = { workflowTemplateRef: { name: 'terraform' } };
   const spec = { objective: 'Apply', orchestration };
-  Object.assign(outsideRun.workload, failed, { spec }, change);
+  const controls = { specDigest: '', specChanges: {}, refusals: {} };
+  Object.assign(outsideRun.workload, failed, { spec, controls }, change);
   await renderPages(`${OUTSIDE_RUN}/overview`, { outsideRun });
   await screen.findByRole('button', { name: 'More actions' });
 }
@@ -100,7 +101,13 @@ it('leads from a refusal to Run again', async () => {
 
 it.each([
   ['in an environment', { connection: undefined }],
-  ['that started elsewhere', { external: { workflowName: 'nightly' } }],
+  [
+    'that started elsewhere',
+    {
+      external: { workflowName: 'nightly' },
+      controls: anOutsideRun().workload.controls,
+    },
+  ],
 ])('has no Retry for a run %s', async (_, change) => {
   await renderFailedRun(change);
   await userEvent.click(screen.getByRole('button', { name: 'More actions' }));

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { useNavigate } from 'react-router-dom';
 import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useInvalidateWorkloads } from '../list/useWorkloads';
 import { Await } from '../shared/components/Await';
@@ -6,10 +7,12 @@ import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { Notice } from '../shared/components/Notice';
 import { RefText } from '../shared/components/RefText';
 import { toHeadline } from '../shared/format/headline';
+import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { ControlDialog } from './ControlDialog';
 import { getDisabledReason } from './controls';
 import { RetryEffect } from './RetryEffect';
+import { RunAgainSection } from './RunAgainSection';
 import { useSwitchAttempt } from './useAttemptParams';
 import { useRetryRun } from './useRetryRun';
 
@@ -22,6 +25,8 @@ export const RetryDialog = (props: {
   const t = useText();
   const invalidate = useInvalidateWorkloads();
   const switchAttempt = useSwitchAttempt();
+  const links = useLinks();
+  const navigate = useNavigate();
   const [isRunningAgain, setRunningAgain] = useState(false);
   const [whyUnchanged, setWhyUnchanged] = useState<string>();
   const { query, retry } = useRetryRun(workload);
@@ -38,14 +43,17 @@ export const RetryDialog = (props: {
   const preview = query.data;
   const handleConfirm = async () => {
     if (!preview) return;
-    if (preview.refusal) setRunningAgain(true);
-    else {
-      const { changed, message } = await retry(preview.attempt);
-      if (changed) onClose();
-      else setWhyUnchanged(message);
-    }
+    const result = preview.refusal ? undefined : await retry(preview.attempt);
+    if (!result) setRunningAgain(true);
+    else if (result.changed) onClose();
+    else setWhyUnchanged(result.message);
+    const { cluster, namespace } = workload;
+    const name = result?.workload;
+    // An outside run that was only in the archive continues under a new UID.
+    if (name)
+      navigate(links.workload({ cluster, namespace, name }), { replace: true });
     // A link to a step names its attempt, which would keep the page from showing the next one.
-    switchAttempt();
+    else switchAttempt();
     invalidate();
   };
   const action = preview?.refusal ? 'runAgain' : 'retry';
@@ -83,6 +91,13 @@ export const RetryDialog = (props: {
             )
           }
         </Await>
+      )}
+      {preview?.refusal && workload.external && (
+        <RunAgainSection
+          workload={workload}
+          attempt={workload.attempt}
+          isInDialog
+        />
       )}
     </ConfirmDialog>
   );

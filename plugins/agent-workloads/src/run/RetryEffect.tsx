@@ -8,6 +8,7 @@ import { Definitions } from '../shared/components/Definitions';
 import { Notice } from '../shared/components/Notice';
 import { RefText } from '../shared/components/RefText';
 import { useText } from '../shared/hooks/useText';
+import { getEffectText } from './controls';
 import { FailedLogsNotice } from './FailedLogsNotice';
 
 /** The steps that a retry runs, what to check before it, and who must approve it. */
@@ -28,7 +29,7 @@ export const RetryEffect = (props: {
   ].flatMap(text => text || []);
   return (
     <>
-      <div>{t('control.effect.retry')}</div>
+      <div>{t(getEffectText(workload, 'retry'))}</div>
       <Definitions
         items={[
           [

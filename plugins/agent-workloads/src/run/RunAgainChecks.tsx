@@ -1,8 +1,10 @@
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Link } from '@backstage/core-components';
 import { NewerRunsNotices } from '../gate/context/NewerRunsNotices';
 import { Muted } from '../shared/components/Muted';
 import { Notice } from '../shared/components/Notice';
 import { RefText } from '../shared/components/RefText';
+import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import {
   useIsCheckingRunAgain,
@@ -16,12 +18,31 @@ const RunChecks = (props: { run: WorkloadSummary; name?: string }) => {
   const { run, name } = props;
   const t = useText();
   const { data, error } = useRunAgainPreview(run);
-  const { approverProblems = [], newerRuns, newerRunsIncomplete } = data ?? {};
-  if (!error && !approverProblems.length && !newerRuns && !newerRunsIncomplete)
-    return null;
+  const links = useLinks();
+  const { approverProblems = [], steps } = data ?? {};
+  const hasNewer = data?.newerRuns || data?.newerRunsIncomplete;
+  if (!error && !approverProblems.length && !hasNewer && !steps) return null;
+  const cron = steps !== 'CurrentTemplate' && run.external?.cronWorkflow;
   return (
     <>
       {name && <strong>{name}</strong>}
+      {steps && (
+        <Notice severity="info">
+          {t(`control.steps.${steps}`)}{' '}
+          {cron &&
+            t('control.steps.runNow', {
+              name: (
+                <Link
+                  to={links.job({ ...run, kind: 'CronWorkflow', name: cron })}
+                  color="inherit"
+                  underline="always"
+                >
+                  {cron}
+                </Link>
+              ),
+            })}
+        </Notice>
+      )}
       {error && (
         <Notice severity="warning" title={t('control.runAgainPreview.failed')}>
           {error.message}

@@ -4,62 +4,102 @@ import {
   isFinalPhase,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ButtonLink } from '../shared/components/ButtonLink';
 import { CommandSnippet } from '../shared/components/CommandSnippet';
 import { RefText } from '../shared/components/RefText';
 import { Section } from '../shared/components/Section';
-import { useText } from '../shared/hooks/useText';
+import { formatArgoCommand } from '../shared/format/formatArgoCommand';
+import { type Text, useText } from '../shared/hooks/useText';
+import { useAttempt } from '../shared/hooks/useWorkload';
 import { getShownState } from '../shared/theme/tone';
+import type { AttemptProps } from './AttemptProps';
+import { isRepairable } from './controls';
 import { useCopyLink } from './useCopyLink';
 
-/** Kubernetes allows no other names or label values, and neither a shell nor the CLI interprets these. */
-const PLAIN_WORD = /^[a-z0-9][-.\w]*$/i;
-
-/** How to retry an outside run in Argo, and why a job that can't run again can't be launched from here either. */
-export const RunAgainSection = (props: {
-  workload: WorkloadDetail;
-  view: AttemptView;
-}) => {
-  const { workload, view } = props;
-  const { cluster, namespace, external } = workload;
+/** Why the user can't repeat or launch an outside run here, and what they can do instead. */
+export const RunAgainSection = (
+  props: AttemptProps & {
+    /** True in the dialog of a retry that turned out to be refused. */
+    isInDialog?: boolean;
+  },
+) => {
+  const { workload, attempt, isInDialog } = props;
+  const { cluster, namespace, external, controls } = workload;
   const t = useText();
-  const { refusal } = useCopyLink(workload, view.attempt);
-  if ((!external && workload.controls) || !isFinalPhase(view.phase))
-    return null;
-  const { workflowName, workflowDeleted, instanceID } = external ?? {};
-  const hasFailed = external && hasFailedByItself(workload, view);
-  const hasCommand =
+  const view = useAttempt(workload, attempt).data;
+  const copy = useCopyLink(workload, attempt);
+  if (!external || !view || !isFinalPhase(view.phase)) return null;
+  const { workflowName, workflowDeleted, instanceID } = external;
+  const hasFailed = hasFailedByItself(workload, view);
+  const refusals =
+    isRepairable(workload) && attempt === workload.attempt && !workflowDeleted
+      ? controls?.refusals
+      : undefined;
+  // With operators, Run again comes first, then the launch form, and Argo last.
+  const needsAlternative = !refusals || refusals.runAgain;
+  const suggestsArgo = refusals
+    ? refusals.runAgain && copy.refusal
+    : !workflowDeleted;
+  const suggestsRetry =
     hasFailed &&
-    !workflowDeleted &&
     ['Failed', 'Error'].includes(workload.argoPhase ?? '') &&
-    [workflowName, namespace, instanceID].every(
-      word => !word || PLAIN_WORD.test(word),
-    );
-  const instanceFlag = instanceID ? ` --instanceid ${instanceID}` : '';
+    (!refusals || refusals.retry || isInDialog);
   const texts = [
-    refusal && t('control.outside.refused', { reason: refusal }),
+    ...(refusals ? formatRefusals(t, refusals) : []),
+    needsAlternative &&
+      copy.refusal &&
+      t('control.outside.refused', { reason: copy.refusal }),
     hasFailed && workflowDeleted && t('control.outside.deleted'),
-    hasCommand && t('control.outside.retry', { cluster }),
   ].flatMap(text => text || []);
-  if (texts.length === 0) return null;
-  return (
-    <Section title={t('control.outside.title')}>
-      <div style={{ display: 'grid', gap: 8, overflowWrap: 'anywhere' }}>
-        {texts.map(text => (
-          <Typography key={text} variant="body2">
-            <RefText text={text} />
-          </Typography>
-        ))}
-      </div>
-      {hasCommand && (
-        <CommandSnippet
-          commands={[
-            `argo retry ${workflowName} -n ${namespace}${instanceFlag}`,
-          ]}
-        />
+  const commands = (
+    [suggestsRetry && 'retry', refusals && 'resubmit'] as const
+  ).flatMap(verb => {
+    const command =
+      suggestsArgo &&
+      verb &&
+      formatArgoCommand(verb, workflowName, { namespace, instanceID });
+    return command ? { verb, command } : [];
+  });
+  if (texts.length + commands.length === 0) return null;
+  const content = (
+    <div style={{ display: 'grid', gap: 8, overflowWrap: 'anywhere' }}>
+      {texts.map(text => (
+        <Typography key={text} variant="body2">
+          <RefText text={text} />
+        </Typography>
+      ))}
+      {refusals?.runAgain && copy.link && (
+        <div>
+          <ButtonLink to={copy.link} variant="outlined" color="primary">
+            {t('control.copy')}
+          </ButtonLink>
+        </div>
       )}
-    </Section>
+      {commands.map(({ verb, command }) => (
+        <div key={verb}>
+          <Typography variant="body2">
+            {t(`control.outside.${verb}`, { cluster })}
+          </Typography>
+          <CommandSnippet commands={[command]} />
+        </div>
+      ))}
+    </div>
   );
+  if (isInDialog) return content;
+  return <Section title={t('control.outside.title')}>{content}</Section>;
 };
+
+function formatRefusals(
+  t: Text,
+  { retry, runAgain }: { retry?: string; runAgain?: string },
+) {
+  if (retry && retry === runAgain)
+    return [t('control.outside.neither', { reason: retry })];
+  return [
+    retry && t('control.outside.noRetry', { reason: retry }),
+    runAgain && t('control.outside.noRunAgain', { reason: runAgain }),
+  ];
+}
 
 /** A plain `argo retry` doesn't open a gate again, and can undo a rejection, so the page doesn't suggest it then. */
 function hasFailedByItself(

@@ -7,7 +7,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ButtonLink } from '../shared/components/ButtonLink';
 import { useText } from '../shared/hooks/useText';
-import { getDisabledReason, isRetrySuggested } from './controls';
+import { getDisabledReason, hasRunAgain, isRetrySuggested } from './controls';
 import { type ControlAction } from './controlActions';
 import { ControlDialog } from './ControlDialog';
 import { ControlMenu } from './ControlMenu';
@@ -50,10 +50,11 @@ export const RunControls = (props: {
   const isNewest = attempt === workload.attempt;
   // Beside Approve and Reject, Stop would look like a third answer.
   const waitsForMe = workload.gates.some(gate => gate.waitingForMe);
-  // Nobody can run a workload again that is only in the archive.
+  // Of the workloads that are only in the archive, only outside runs can have controls.
   const hasControls = isNewest && workload.controls !== undefined;
   const primaryAction =
-    !workload.external && getDisabledReason(workload, 'runAgain') === undefined
+    hasRunAgain(workload) &&
+    getDisabledReason(workload, 'runAgain') === undefined
       ? 'runAgain'
       : 'stop';
   return (
@@ -82,7 +83,9 @@ export const RunControls = (props: {
         )}
       {copy.link &&
         (!hasControls ||
-          (workload.external && isFinalPhase(workload.phase))) && (
+          (workload.external &&
+            isFinalPhase(workload.phase) &&
+            (!hasRunAgain(workload) || workload.external.workflowDeleted))) && (
           <ButtonLink to={copy.link} variant="outlined" color="primary">
             {t('control.copy')}
           </ButtonLink>

@@ -123,6 +123,7 @@ function RunFacts({ workload, record, attempt }: Props) {
     ? t('workload.meta.startedBy', { ago, person })
     : t('workload.meta.started', { ago });
   const isDeleted = workload.external?.workflowDeleted;
+  const repair = record?.external?.repair;
   const facts = [
     workload.target && <EntityLink entityRef={workload.target} />,
     !isRequest(workload) && <PipelineLink workload={workload} />,
@@ -135,11 +136,16 @@ function RunFacts({ workload, record, attempt }: Props) {
       </Link>
     ),
     hasTrigger(workload) ? (
-      <RunTrigger run={workload} />
+      <RunTrigger run={record ?? workload} />
     ) : (
-      workload.external && t('workload.meta.external')
+      workload.external && !repair && t('workload.meta.external')
     ),
+    repair &&
+      t(`workload.meta.repair.${repair.operation}`, {
+        person: <EntityLink entityRef={repair.by} />,
+      }),
     !hasTrigger(workload) &&
+      !repair &&
       workload.external?.creator &&
       t('workload.meta.creator', { creator: workload.external.creator }),
     waiting && person && t('workload.meta.asks', { person }),

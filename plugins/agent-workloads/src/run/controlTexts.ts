@@ -16,6 +16,10 @@ export const controlMessages = {
   effect: {
     retry:
       'Continues from the failed steps as a new attempt, with you as the requester. Steps that succeeded don’t run again.',
+    retryOutside:
+      'Continues from the failed steps as a new attempt. Steps that succeeded don’t run again.',
+    resubmit:
+      'Creates a new run with the same values. It starts from the beginning.',
     runAgain:
       'Starts a new attempt with you as the requester. It reuses what failed attempts stored, and needs approval again.',
     changeAgain:
@@ -33,7 +37,21 @@ export const controlMessages = {
     delete:
       'Ends the run immediately and removes the workload from its cluster. The archive keeps its attempts and files.',
   },
+  steps: {
+    CurrentTemplate:
+      'The new run uses today’s template, with today’s defaults for values that this run didn’t set.',
+    OwnWithReferences:
+      'The new run repeats this run’s own steps unchanged, but the templates that they call are today’s.',
+    Own: 'The new run repeats this run’s own steps unchanged, so it includes no fix made since.',
+    runNow:
+      'To use the CronWorkflow’s current steps, select Run now on the page of {{name}}.',
+  },
   outside: {
+    noRetry: 'You can’t retry this run here. {{reason}}.',
+    noRunAgain: 'You can’t run it again here. {{reason}}.',
+    neither: 'You can’t retry this run or run it again here. {{reason}}.',
+    resubmit:
+      'To create a new run with the same values, run this against the cluster {{cluster}}:',
     title: 'Run it again',
     refused: 'You can’t launch this run from Backstage. {{reason}}',
     retry:

@@ -17,11 +17,25 @@ export function getDisabledReason(
   return controls?.refusals[action === 'terminate' ? 'stop' : action];
 }
 
-/** True if Backstage launched the run in a connected namespace, and it didn't complete. */
+/** How the backend refuses an outside run in a namespace without operators. */
+const WITHOUT_OPERATORS = /started outside Backstage|for this workload$/;
+
+/** True for a failed outside run in a namespace with operators, even if the user isn't one. */
+export function isRepairable(run: WorkloadDetail): boolean {
+  if (!run.external || !run.controls || run.phase !== 'Failed') return false;
+  const { runAgain = '', delete: remove } = run.controls.refusals;
+  // A refusal of every write, as for an unavailable cluster, says nothing about operators.
+  return runAgain !== remove && !WITHOUT_OPERATORS.test(runAgain);
+}
+
+/** True if the run failed in a connected namespace, and Backstage launched it or operators can repair it. */
 export function hasRetry(run: WorkloadDetail): boolean {
-  return Boolean(
-    run.controls && run.connection && !run.external && run.phase === 'Failed',
-  );
+  if (run.external) return isRepairable(run);
+  return Boolean(run.controls && run.connection && run.phase === 'Failed');
+}
+
+export function hasRunAgain(run: WorkloadDetail): boolean {
+  return !run.external || isRepairable(run);
 }
 
 /** True if Retry is the likely next action. After a stop or a rejection, it would be refused. */
@@ -65,11 +79,12 @@ export function getNextSpec({
 /** The key of the text that says what an action does to a run. */
 export function getEffectText(
   run: Pick<WorkloadDetail, 'connection' | 'external' | 'pipeline' | 'gates'>,
-  action: ControlAction,
-  isGateless: boolean,
+  action: ControlAction | 'retry',
+  isGateless = false,
 ) {
+  if (action === 'retry' && run.external) return 'control.effect.retryOutside';
   if (action === 'delete' && run.external) return 'control.effect.deleteRecord';
-  if (action === 'runAgain' && run.external) return 'control.effect.runInArgo';
+  if (action === 'runAgain' && run.external) return 'control.effect.resubmit';
   if (action === 'stop' && run.gates.some(gate => gate.beforeStart))
     return 'control.effect.stopBeforeStart';
   // The run may wait at a gate that its pipeline no longer has.

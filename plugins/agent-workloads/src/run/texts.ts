@@ -43,7 +43,13 @@ export const workloadMessages = {
     namespace: 'Connected namespace',
     external: 'Started outside Backstage',
     cronWorkflow: 'Started by CronWorkflow {{name}}',
+    ofCronWorkflow: 'CronWorkflow {{name}}',
     sensor: 'Started by Sensor {{name}}',
+    repair: {
+      RunNow: 'Run now by {{person}}',
+      RunAgain: 'Run again by {{person}}',
+      Retry: 'Retried by {{person}}',
+    },
     creator: 'by {{creator}}, as reported by Argo',
     reportedCreator: 'Creator, as reported by Argo',
     workflow: 'Workflow',

@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { useApi } from '@backstage/core-plugin-api';
 import type {
   RequestResult,
@@ -7,6 +8,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { agentWorkloadsApiRef } from '../api';
 import { useInvalidateWorkloads } from '../list/useWorkloads';
+import { newIdempotencyKey } from '../shared/idempotencyKey';
 import type { ControlAction } from './controlActions';
 
 /**
@@ -15,6 +17,8 @@ import type { ControlAction } from './controlActions';
  */
 export function useControl() {
   const api = useApi(agentWorkloadsApiRef);
+  // An outside run runs again as a new run, so its attempt doesn't prevent a second one.
+  const [idempotencyKey] = useState(newIdempotencyKey);
   return {
     invalidate: useInvalidateWorkloads(),
     getWorkload: (workload: WorkloadRef) => api.getWorkload(workload),
@@ -26,11 +30,15 @@ export function useControl() {
       const { attempt, uid, controls } = displayed;
       switch (action) {
         case 'runAgain':
-          return api.runAgain(displayed, {
-            attempt,
-            specDigest: controls?.specDigest ?? '',
-            ...(changes && { changes }),
-          });
+          return api.runAgain(
+            displayed,
+            {
+              attempt,
+              specDigest: controls?.specDigest ?? '',
+              ...(changes && { changes }),
+            },
+            displayed.external && { idempotencyKey },
+          );
         case 'delete':
           return api.deleteWorkload(displayed, uid);
         default:

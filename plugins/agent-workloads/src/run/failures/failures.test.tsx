@@ -99,6 +99,7 @@ it('tells of a failure in one card, with one Retry', async () => {
     phase: 'Failed',
     state: 'Failed',
     external: undefined,
+    controls: { specDigest: '', specChanges: {}, refusals: {} },
     message,
     conditions: [
       { type: 'Succeeded', status: 'False', reason: 'RunFailed', message },

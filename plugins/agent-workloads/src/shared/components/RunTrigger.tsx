@@ -10,7 +10,7 @@ export const hasTrigger = ({ external }: WorkloadSummary): boolean =>
 export const RunTrigger = ({ run }: { run: WorkloadSummary }) => {
   const t = useText();
   const links = useLinks();
-  const { cronWorkflow, sensor = '' } = run.external ?? {};
+  const { cronWorkflow, sensor = '', repair } = run.external ?? {};
   if (!cronWorkflow) return <>{t('workload.meta.sensor', { name: sensor })}</>;
   const name = (
     <Link
@@ -20,5 +20,6 @@ export const RunTrigger = ({ run }: { run: WorkloadSummary }) => {
       {cronWorkflow}
     </Link>
   );
-  return <>{t('workload.meta.cronWorkflow', { name })}</>;
+  const key = repair ? 'ofCronWorkflow' : 'cronWorkflow';
+  return <>{t(`workload.meta.${key}`, { name })}</>;
 };
