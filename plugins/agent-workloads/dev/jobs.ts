@@ -5,6 +5,7 @@ import type {
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { anOutsideRun } from './outsideRun';
+import { NEEDS_APPROVAL } from './repairs';
 
 const HOUR_MS = 3_600_000;
 const inHours = (hours: number) =>
@@ -101,7 +102,10 @@ export const allCronWorkflows = (): CronWorkflowView[] => [
   aCronWorkflow('backup', {
     problem: "The WorkflowTemplate backup doesn't exist",
   }),
-  aCronWorkflow('invoices'),
+  aCronWorkflow('invoices', {
+    refusals: { run: NEEDS_APPROVAL },
+    instanceID: 'batch',
+  }),
   aCronWorkflow('sync', { running: 18 }),
   aCronWorkflow(
     'export',
@@ -109,6 +113,7 @@ export const allCronWorkflows = (): CronWorkflowView[] => [
       schedules: ['0 * * * *', '30 6 * * 1'],
       timeZone: undefined,
       isConditional: true,
+      refusals: {},
     },
     'Failed',
   ),

@@ -9,6 +9,7 @@ import type { ReactNode } from 'react';
 import { SHOWN_RUN_VALUES, ValueList } from '../gate/context/ValueList';
 import { formatStartApproval } from '../gate/decision/formatStartApproval';
 import { Await } from '../shared/components/Await';
+import { CommandSnippet } from '../shared/components/CommandSnippet';
 import { Definitions } from '../shared/components/Definitions';
 import { EntityLink } from '../shared/components/EntityLink';
 import { Muted } from '../shared/components/Muted';
@@ -17,6 +18,7 @@ import { RefText } from '../shared/components/RefText';
 import { Section } from '../shared/components/Section';
 import { RelativeTime } from '../shared/components/Times';
 import { YamlSnippet } from '../shared/components/YamlSnippet';
+import { formatArgoCommand } from '../shared/format/formatArgoCommand';
 import { useFindPipeline } from '../shared/hooks/useFindPipeline';
 import type { ServerQuery } from '../shared/hooks/useServerQuery';
 import { useText } from '../shared/hooks/useText';
@@ -136,14 +138,18 @@ function Settings({ job, schedule, cron: { data: cron } }: Props) {
     [t('schedule.cron.one.namespace'), `${job.cluster} / ${job.namespace}`],
     [t('schedule.one.created'), createdAt && <RelativeTime at={createdAt} />],
   ];
+  const verb = cron?.state === 'Suspended' ? 'resume' : 'suspend';
+  const command = cron && formatArgoCommand(`cron ${verb}`, cron.name, cron);
   return (
     <Section title={t('schedule.cron.one.settings')}>
       <Definitions items={items} />
       {job.kind === 'CronWorkflow' && (
         <Muted as="p" style={NOTE}>
-          {t('schedule.cron.one.kind')}
+          {t('schedule.cron.one.kind')}{' '}
+          {command && t(`schedule.cron.one.${verb}`, { cluster: job.cluster })}
         </Muted>
       )}
+      {command && <CommandSnippet commands={[command]} />}
     </Section>
   );
 }

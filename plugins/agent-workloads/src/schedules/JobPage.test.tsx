@@ -8,10 +8,13 @@ import {
   listSlowingRuns,
   toScheduleJob,
 } from '../../dev/jobs';
+import { allRepairs, NEEDS_APPROVAL } from '../../dev/repairs';
 import { expectNoA11yProblems, renderPages } from '../__testUtils__';
 
 const JOBS = { cronWorkflows: allCronWorkflows(), jobs: allJobs() };
 const EXPORT = '/cron-workflows/embedded/infra/export';
+const INVOICES = '/cron-workflows/embedded/infra/invoices';
+const RUN_NOW = { name: 'Run now' };
 
 const listRows = async () =>
   within(await screen.findByRole('table'))
@@ -34,6 +37,54 @@ describe('JobPage', () => {
     );
     await expectNoA11yProblems(container);
   });
+
+  it('runs a CronWorkflow now, with one key, and opens the run', async () => {
+    const { api } = await renderPages(EXPORT, { ...JOBS, ...allRepairs() });
+    await userEvent.click(await screen.findByRole('button', RUN_NOW));
+    const dialog = within(screen.getByRole('dialog'));
+    api.failNext = new Error('The response was lost');
+    await userEvent.click(dialog.getByRole('button', RUN_NOW));
+    await dialog.findByText(/The response was lost/);
+    await userEvent.click(dialog.getByRole('button', RUN_NOW));
+    await screen.findByRole('heading', { name: 'export-again' });
+    const [first, second] = api.asked.filter(({ method }) => method === 'POST');
+    expect(first?.idempotencyKey).toBeDefined();
+    expect(second?.idempotencyKey).toBe(first?.idempotencyKey);
+  });
+
+  it('says why Run now is refused, with Argo’s command', async () => {
+    await renderPages(INVOICES, JOBS);
+    await screen.findByText(
+      'argo submit --from cronwf/invoices -n infra --instanceid batch',
+    );
+    const button = screen.getByRole('button', RUN_NOW);
+    expect(button).toBeDisabled();
+    expect(button).toHaveAccessibleDescription(new RegExp(NEEDS_APPROVAL));
+  });
+
+  it('offers the launch form instead for a listed template', async () => {
+    const pipelines = [aPipeline({ namespace: 'infra', name: 'invoices' })];
+    const { container } = await renderPages(INVOICES, { ...JOBS, pipelines });
+    expect(
+      await screen.findByRole('link', { name: /^Launch its template/ }),
+    ).toHaveAttribute(
+      'href',
+      expect.stringMatching(/launch\?pipeline=.*invoices$/),
+    );
+    expect(container).not.toHaveTextContent('argo submit');
+  });
+
+  it.each([
+    ['suspend', 'cleanup'],
+    ['resume', 'reindex'],
+  ])(
+    'has only the command to %s a CronWorkflow without operators',
+    async (verb, name) => {
+      await renderPages(`/cron-workflows/embedded/infra/${name}`, JOBS);
+      await screen.findByText(`argo cron ${verb} ${name} -n infra`);
+      expect(screen.queryByRole('button', RUN_NOW)).toBeNull();
+    },
+  );
 
   it('scales each duration to the longest finished run', async () => {
     const workloads = listSlowingRuns('export', 4).map((run, age) =>

@@ -18,6 +18,7 @@ import { useText } from '../shared/hooks/useText';
 import { useTimeFormat } from '../shared/hooks/useTimeFormat';
 import { useWorkloadRef } from '../shared/hooks/useWorkloadRef';
 import { StopBanner } from '../stop/StopBanner';
+import { RunNowButton, RunNowRefusal } from './CronWorkflowControls';
 import { formatSchedule } from './formatSchedule';
 import { JobDetails } from './JobDetails';
 import { JobNotice } from './JobNotice';
@@ -64,6 +65,8 @@ function JobContent(props: { jobRef: JobRef; schedule?: ScheduleView }) {
   const job = query.data;
   const cron = useCronWorkflow(jobRef);
   const warning = (schedule ?? cron.data)?.problem;
+  const runnable = cron.data?.refusals && cron.data;
+  const stoppable = schedule ?? runnable;
   // Runs from before belong to another schedule of the same name.
   const createdSince = schedule?.createdAt;
   const scope = { cluster, namespace, createdSince, [RUN_FILTERS[kind]]: name };
@@ -76,11 +79,17 @@ function JobContent(props: { jobRef: JobRef; schedule?: ScheduleView }) {
             ? { to: links.workloads(), label: t('workload.back.workloads') }
             : { to: links.schedules(), label: t('schedule.one.back') }
         }
-        actions={schedule && <ScheduleControls schedule={schedule} />}
+        actions={
+          schedule ? (
+            <ScheduleControls schedule={schedule} />
+          ) : (
+            runnable && <RunNowButton cron={runnable} />
+          )
+        }
       >
         {job && <Summary job={job} />}
       </PageHeader>
-      {schedule && <StopBanner target={schedule} />}
+      {stoppable && <StopBanner target={stoppable} />}
       <Await query={query} errorTitle={t('schedule.job.failed')} skeleton={32}>
         {found =>
           found ? (
@@ -92,6 +101,9 @@ function JobContent(props: { jobRef: JobRef; schedule?: ScheduleView }) {
           )
         }
       </Await>
+      {runnable?.refusals?.run && (
+        <RunNowRefusal cron={runnable} reason={runnable.refusals.run} />
+      )}
       {schedule && !schedule.requester && (
         <Notice
           severity="warning"

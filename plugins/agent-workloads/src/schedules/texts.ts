@@ -83,7 +83,12 @@ export const scheduleMessages = {
     excluded: 'Not recorded',
     one: {
       failed: 'Couldn’t load this CronWorkflow',
-      kind: 'To change this CronWorkflow, use Argo, kubectl or Git.',
+      kind: 'If this CronWorkflow comes from Git, change it there. Otherwise use Argo or kubectl.',
+      suspend: 'To suspend it in the cluster {{cluster}}:',
+      resume: 'To resume it in the cluster {{cluster}}:',
+      submit:
+        'To start a run with Argo, run this against the cluster {{cluster}}:',
+      launch: 'Launch its template instead',
       goneText:
         'It may have been deleted, or you may lack permission. A CronWorkflow also needs showAllRuns in its namespace’s connection. The job’s recorded runs are below.',
       Suspended: 'It’s suspended. Argo starts no runs until it’s resumed.',
@@ -183,6 +188,8 @@ export const scheduleMessages = {
   },
   effect: {
     run: 'Launches the workload once, in addition to its scheduled runs. You become the requester.',
+    runCronWorkflow:
+      'Starts one run with the CronWorkflow’s current steps and values, in addition to its scheduled runs.',
     edit: 'You become the requester of future runs.',
     suspend:
       'Nothing is launched until the schedule is resumed. Active runs continue.',
@@ -193,6 +200,7 @@ export const scheduleMessages = {
   },
   refused: {
     run: 'You can’t run this schedule: {{reason}}',
+    runCronWorkflow: 'You can’t run this CronWorkflow here. {{reason}}.',
     change: 'You can’t change this schedule: {{reason}}',
     delete: 'You can’t delete this schedule: {{reason}}',
   },

@@ -1,6 +1,7 @@
 import { useApi } from '@backstage/core-plugin-api';
 import {
   ApiError,
+  type CronWorkflowView,
   type JobRef,
   type ListJobsQuery,
   type ListWorkloadsQuery,
@@ -104,6 +105,8 @@ export function useScheduleActions() {
         { generation: schedule.generation },
         { idempotencyKey },
       ),
+    runCronWorkflow: (cron: CronWorkflowView, idempotencyKey: string) =>
+      api.runCronWorkflow(cron, { idempotencyKey }),
     async remove(schedule: ScheduleView) {
       const { changed, message } = await api.deleteSchedule(
         schedule,
