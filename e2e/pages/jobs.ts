@@ -1,3 +1,4 @@
+import type { Page } from '@playwright/test';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports -- The plugin doesn't publish its examples.
 import * as examples from '../../plugins/agent-workloads/dev/jobs';
 
@@ -44,6 +45,20 @@ export const JOB_PAGES = [
     path: '/agent-workloads/cron-workflows/embedded/infra/export',
     answer: answersFor('export'),
     says: '1000 runs',
+  },
+  {
+    name: 'job-run-now',
+    path: '/agent-workloads/cron-workflows/embedded/infra/export',
+    answer: answersFor('export'),
+    act: (page: Page) => page.getByRole('button', { name: 'Run now' }).click(),
+    part: 'dialog' as const,
+    says: 'current steps and values',
+  },
+  {
+    name: 'job-run-now-refused',
+    path: '/agent-workloads/cron-workflows/embedded/infra/invoices',
+    answer: answersFor('invoices'),
+    says: 'argo submit --from',
   },
   {
     name: 'template-failed-runs',

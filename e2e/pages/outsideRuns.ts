@@ -1,3 +1,4 @@
+import type { Page } from '@playwright/test';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports -- The plugin doesn't publish its examples.
 import {
   anOutsideRun,
@@ -8,6 +9,8 @@ import {
   QUESTIONS,
   ROLLBACK,
 } from '../../plugins/agent-workloads/dev/outsideRun';
+// eslint-disable-next-line @backstage/no-relative-monorepo-imports -- The plugin doesn't publish its examples.
+import * as repairs from '../../plugins/agent-workloads/dev/repairs';
 
 /** A tab of a run that started outside Backstage, with the API's answers about it. */
 function showRun(tab: string, change?: Parameters<typeof anOutsideRun>[0]) {
@@ -24,10 +27,52 @@ function showRun(tab: string, change?: Parameters<typeof anOutsideRun>[0]) {
   };
 }
 
+/** A failed run in a namespace with operators. */
+function showFailedRun(refusal?: string) {
+  const { workload, attempt } = repairs.aRepairableRun(
+    'export-0',
+    { retry: refusal, runAgain: refusal },
+    { repair: { operation: 'RunNow', by: 'user:default/rita' } },
+  );
+  const run = '/embedded/infra/export-0';
+  return {
+    path: `/agent-workloads${run}/overview`,
+    answer: [
+      { path: `/workloads${run}*`, json: workload },
+      { path: `/workloads${run}/attempts/1*`, json: attempt },
+      { path: `/workloads${run}/attempts/1/*`, json: { items: [] } },
+      { path: `/workloads${run}/retry*`, json: repairs.RETRY_PREVIEW },
+      { path: `/workloads${run}/run-again*`, json: repairs.RUN_AGAIN_PREVIEW },
+    ],
+  };
+}
+
+const openDialog = (name: string) => ({
+  act: (page: Page) => page.getByRole('button', { name, exact: true }).click(),
+  part: 'dialog' as const,
+});
+
 const ANSWERS = { apply: 'no', ticket: '' };
 const IN_AN_HOUR = new Date(Date.now() + 3_600_000).toISOString();
 
 export const OUTSIDE_RUN_PAGES = [
+  {
+    name: 'outside-run-refused',
+    ...showFailedRun(repairs.NEEDS_APPROVAL),
+    says: 'argo resubmit',
+  },
+  {
+    name: 'outside-run-again',
+    ...showFailedRun(),
+    ...openDialog('Run again'),
+    says: 'own steps unchanged',
+  },
+  {
+    name: 'outside-run-retry',
+    ...showFailedRun(),
+    ...openDialog('Retry'),
+    says: 'May follow',
+  },
   {
     name: 'gate-plan',
     ...showRun('gate'),

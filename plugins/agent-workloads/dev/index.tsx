@@ -12,8 +12,11 @@ import { allWorkloads } from './examples';
 import { listJobRuns } from './jobRuns';
 import { allCronWorkflows, allJobs, listSlowingRuns } from './jobs';
 import { RecordedPortal } from './RecordedPortal';
+import { allRepairs } from './repairs';
 import { signedIn } from './signedIn';
 import { anOutsideRun } from './outsideRun';
+
+const repairs = allRepairs();
 
 /** Shows the pages with recorded answers, without a cluster or a backend. */
 const recordedPortal = createFrontendModule({
@@ -26,10 +29,12 @@ const recordedPortal = createFrontendModule({
           deps: {},
           factory: () =>
             new RecordedPortal({
+              ...repairs,
               workloads: [
                 ...allWorkloads(Date.now()),
                 ...listJobRuns(Date.now()),
-                ...listSlowingRuns('export', 1000),
+                ...repairs.workloads,
+                ...listSlowingRuns('export', 1000).slice(1),
                 ...listSlowingRuns('resize-images', 30, 'Template'),
               ],
               outsideRun: anOutsideRun(),
