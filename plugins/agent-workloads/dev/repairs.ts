@@ -45,7 +45,12 @@ export function aRepairableRun(
       uid: name,
       objective: name,
       pipeline: { name: 'export', kind: 'WorkflowTemplate' },
-      external: { workflowName: name, cronWorkflow: 'export', ...external },
+      external: {
+        workflowName: name,
+        cronWorkflow: 'export',
+        hasOperators: true,
+        ...external,
+      },
       argoPhase: 'Failed',
       message: 'dump ran out of memory',
       attempts: [summary],

@@ -8352,6 +8352,10 @@ export const spec = {
                 "type": "string",
                 "description": "The instance ID of the Workflow's Argo controller, which the Argo CLI needs. Only set for a single workload that has ended, while its namespace is connected."
               },
+              "hasOperators": {
+                "type": "boolean",
+                "description": "True if the run has ended, and its namespace has `operators`. `controls` then says whether the caller can repeat it. Only set for a single workload."
+              },
               "repair": {
                 "type": "object",
                 "description": "Present if an operator started this attempt from Backstage. Only set for a single workload.",

@@ -2254,6 +2254,7 @@ components:
             workflowDeleted: { type: boolean, description: "True if the run has ended, and its Workflow is no longer in the cluster. Only set for a single workload, while its namespace is connected." }
             workflowName: { type: string, description: The name of the Argo Workflow that this workload tracks. }
             instanceID: { type: string, description: "The instance ID of the Workflow's Argo controller, which the Argo CLI needs. Only set for a single workload that has ended, while its namespace is connected." }
+            hasOperators: { type: boolean, description: "True if the run has ended, and its namespace has `operators`. `controls` then says whether the caller can repeat it. Only set for a single workload." }
             repair:
               type: object
               description: Present if an operator started this attempt from Backstage. Only set for a single workload.

@@ -2739,6 +2739,8 @@ export interface components {
                 workflowName: string;
                 /** @description The instance ID of the Workflow's Argo controller, which the Argo CLI needs. Only set for a single workload that has ended, while its namespace is connected. */
                 instanceID?: string;
+                /** @description True if the run has ended, and its namespace has `operators`. `controls` then says whether the caller can repeat it. Only set for a single workload. */
+                hasOperators?: boolean;
                 /** @description Present if an operator started this attempt from Backstage. Only set for a single workload. */
                 repair?: {
                     /**

@@ -17,15 +17,11 @@ export function getDisabledReason(
   return controls?.refusals[action === 'terminate' ? 'stop' : action];
 }
 
-/** How the backend refuses an outside run in a namespace without operators. */
-const WITHOUT_OPERATORS = /started outside Backstage|for this workload$/;
-
 /** True for a failed outside run in a namespace with operators, even if the user isn't one. */
 export function isRepairable(run: WorkloadDetail): boolean {
-  if (!run.external || !run.controls || run.phase !== 'Failed') return false;
-  const { runAgain = '', delete: remove } = run.controls.refusals;
-  // A refusal of every write, as for an unavailable cluster, says nothing about operators.
-  return runAgain !== remove && !WITHOUT_OPERATORS.test(runAgain);
+  return Boolean(
+    run.external?.hasOperators && run.controls && run.phase === 'Failed',
+  );
 }
 
 /** True if the run failed in a connected namespace, and Backstage launched it or operators can repair it. */

@@ -126,16 +126,12 @@ it('offers Argo’s command if only the preview refuses a retry, and the run can
   );
 });
 
-it.each([
-  [
-    'This run started outside Backstage. Retry or resubmit it in Argo',
-    undefined,
-  ],
-  ['You need the permission agentworkload.rerun for this workload', undefined],
-  ['The cluster is unavailable', 'The cluster is unavailable'],
-])('offers neither without operators: %s', async (reason, remove) => {
-  const refusals = { retry: reason, runAgain: reason, delete: remove };
-  const { container } = await openRun(aRepairableRun('export-0', refusals));
+it('offers neither without operators', async () => {
+  const reason = 'This run started outside Backstage';
+  const refusals = { retry: reason, runAgain: reason };
+  const { container } = await openRun(
+    aRepairableRun('export-0', refusals, { hasOperators: undefined }),
+  );
   await screen.findByText('argo retry export-0 -n infra');
   expect(container).not.toHaveTextContent(reason);
   await userEvent.click(screen.getByRole('button', { name: 'More actions' }));

@@ -67,6 +67,7 @@ export const CONFIG_KEYS = {
     "timedGates": {},
     "excludedSteps": {},
     "showAllRuns": {},
+    "operators": {},
     "catalogEntities": {},
     "excludedRuns": {},
     "artifacts": {

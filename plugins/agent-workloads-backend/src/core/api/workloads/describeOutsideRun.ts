@@ -79,6 +79,7 @@ export async function describeOutsideRun(
     detail.controls ?? {};
   return {
     ...shown,
+    external: { ...shown.external, hasOperators: true },
     controls: {
       specDigest: '',
       specChanges: {},
