@@ -31,6 +31,10 @@ rules:
   - apiGroups: [argoproj.io]
     resources: [cronworkflows]
     verbs: [list, watch]
+  # A run that an operator starts is owned by its CronWorkflow. Clusters that enforce owner references require this.
+  - apiGroups: [argoproj.io]
+    resources: [cronworkflows/finalizers]
+    verbs: [update]
   # Lets Backstage show a step's log for as long as its pod exists.
   - apiGroups: ['']
     resources: [pods/log]

@@ -195,6 +195,47 @@ it('says how to enable retries where people can launch', async () => {
   expect(await listNotes([], false)).toEqual([]);
 });
 
+describe('with operators', () => {
+  const operators = ['group:default/platform'];
+
+  it('says how to enable retries, even without templates', async () => {
+    const { store, check } = aSetup({ operators, templates: [] }, /^$/);
+    store.hasRetryRole = false;
+    expect(await check()).toContainEqual(
+      expect.objectContaining({
+        what: "demo: Retries aren't enabled",
+        cure: [expect.stringContaining('agent-workloads-portal-retry')],
+      }),
+    );
+  });
+
+  const listFailures = async (...setup: Parameters<typeof aSetup>) =>
+    (await aSetup(...setup).check()).filter(({ healthy }) => !healthy);
+
+  it("names those that the catalog doesn't have", async () => {
+    const withTypo = [...operators, 'group:default/typo'];
+    expect(await listFailures({ operators: withTypo }, /^$/)).toMatchObject([
+      {
+        what: 'demo: Operators',
+        reason: expect.stringMatching(/^group:default\/typo is not in the/),
+      },
+    ]);
+  });
+
+  it('names an older role, which is enough without them', async () => {
+    const denied = /"cronworkflows","subresource":"finalizers"/;
+    expect(await listFailures({}, denied)).toEqual([]);
+    expect(await listFailures({ operators }, denied)).toMatchObject([
+      {
+        reason: expect.stringContaining('cronworkflows.argoproj.io/finalizers'),
+        cure: expect.arrayContaining([
+          'kubectl apply --server-side -k install',
+        ]),
+      },
+    ]);
+  });
+});
+
 it("notes the start gates that hold a Workflow's lock", async () => {
   const { store, check } = aSetup(
     {

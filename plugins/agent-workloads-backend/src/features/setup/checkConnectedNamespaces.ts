@@ -10,7 +10,7 @@ import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { skippedCheck } from '../provisioning';
 import { checkCronWorkflows } from './checkCronWorkflows';
-import { checkLaunchers } from './checkLaunchers';
+import { checkLaunchers, listRefProblems } from './checkLaunchers';
 import { checkListedTemplates } from './checkListedTemplates';
 import { checkApprovalRules } from './checkApprovalRules';
 import { checkConnectedRbac } from './checkRbac';
@@ -81,6 +81,7 @@ async function checkConnection(context: Context): Promise<SetupLine[]> {
     run('Files', checkArtifacts(context)),
     run('Templates', checkListedTemplates(context)),
     run('Launchers', checkLaunchers(context)),
+    run('Operators', checkOperators(context)),
     run('Rollbacks', checkRollbacks(context)),
     run('Locks', checkStartLocks(context)),
     run('Retries', checkRetryRole(context)),
@@ -126,7 +127,7 @@ async function checkNamespace({
   ];
 }
 
-async function checkPermissions({
+export async function checkPermissions({
   apiFetch,
   user,
   connection,
@@ -146,6 +147,19 @@ async function checkOwner({
       `Nobody is notified when its jobs fail. Correct the owner in ${CONFIG_KEY}, or add it to the catalog`,
     ),
   ];
+}
+
+export async function checkOperators({
+  services,
+  connection: { operators },
+}: Context): Promise<SetupLine[]> {
+  if (!operators) return [];
+  const users = await services.members.expandToUsers(operators);
+  const problems = listRefProblems(operators, users);
+  const advice = `Correct the catalog, or operators in ${CONFIG_KEY}`;
+  return problems.length > 0
+    ? [failure('Operators', [...problems, advice].join('. '))]
+    : [];
 }
 
 export async function checkApprovers({

@@ -32,11 +32,7 @@ export async function checkLaunchers(context: {
       reason: [...problems, ADVICE].join('. '),
     });
   for (const { name, launchers = [] } of connection.templates) {
-    const problems = launchers.filter(isUserOrGroup).flatMap(ref => {
-      const found = users.get(ref);
-      if (!found) return [`${ref} is not in the catalog`];
-      return found.size === 0 ? [`${ref} has no members`] : [];
-    });
+    const problems = listRefProblems(launchers.filter(isUserOrGroup), users);
     if (problems.length > 0) report(name, problems);
     for (const launcher of launchers) {
       const meant = listFullRefs(launcher).find(ref => users.get(ref));
@@ -65,6 +61,18 @@ export async function checkLaunchers(context: {
       ]);
   }
   return lines;
+}
+
+/** Says which of the users and groups stand for nobody. */
+export function listRefProblems(
+  refs: readonly string[],
+  users: Awaited<ReturnType<CoreServices['members']['expandToUsers']>>,
+): string[] {
+  return refs.flatMap(ref => {
+    const found = users.get(ref);
+    if (!found) return [`${ref} is not in the catalog`];
+    return found.size === 0 ? [`${ref} has no members`] : [];
+  });
 }
 
 /** What a launcher would mean if it were a short ref, as in a catalog file's `owner`. */

@@ -29,13 +29,15 @@ async function check(
   connected: string[],
   {
     unbound = [],
+    hasRoles = true,
     ...status
-  }: Partial<PatternStatus> & { unbound?: string[] } = {},
+  }: Partial<PatternStatus> & { unbound?: string[]; hasRoles?: boolean } = {},
   hidden?: string,
   entry = {},
 ) {
   const store = new InMemoryClusterStore();
   store.namespaces = [];
+  store.hasRetryRole = hasRoles;
   store.patterns.push({
     ...aConnectedNamespace({ ...entry, namespace: 'jobs-*' }),
     label: { key: LABELS.connected, value: 'true' },
@@ -57,10 +59,17 @@ async function check(
     environments: [],
     ...status,
   };
-  const apiFetch = jest.fn().mockResolvedValue({
-    status: 200,
-    body: { status: { allowed: true, userInfo: { username: 'portal' } } },
-  });
+  const apiFetch = jest
+    .fn()
+    .mockImplementation(async (_method, _path, sent) => {
+      const allowed =
+        hasRoles ||
+        sent?.spec?.resourceAttributes?.resource !== 'cronworkflows';
+      return {
+        status: 200,
+        body: { status: { allowed, userInfo: { username: 'portal' } } },
+      };
+    });
   const { services } = createTestBackend({ connection: { store, apiFetch } });
   jest
     .spyOn(services.policyHealth, 'read')
@@ -73,6 +82,7 @@ async function check(
         canBeApproved: false,
       })),
     );
+  jest.spyOn(services.members, 'expandToUsers').mockResolvedValue(new Map());
   const report = await createSetupCheck(services)({
     includes: ({ namespace }) => namespace !== hidden,
   });
@@ -97,6 +107,27 @@ it('makes the same calls and lines for many namespaces as for a few', async () =
   expect(
     many.find('jobs-0 and 19 more of jobs-*: Approvers')?.reason,
   ).toContain('Nobody is in the group');
+});
+
+it('names what operators lack, only if the pattern has some', async () => {
+  const listLines = async (entry: object) => {
+    const { lines } = await check(
+      names(2),
+      { hasRoles: false },
+      undefined,
+      entry,
+    );
+    return lines
+      .map(({ what }) => what)
+      .filter(what => /Operators|Retries|Permissions/.test(what));
+  };
+  expect(await listLines({})).toEqual([]);
+  expect(await listLines({ operators: ['group:default/typo'] })).toEqual([
+    'jobs-0: Permissions',
+    'jobs-0, jobs-1: Operators',
+    "jobs-0: Retries aren't enabled",
+    "jobs-1: Retries aren't enabled",
+  ]);
 });
 
 it('names leftover write access under a read-only pattern, with the same calls for many namespaces', async () => {

@@ -15,11 +15,17 @@ import type { PatternStatus } from '../../core/kube/patterns/PatternStatus';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { skippedCheck } from '../provisioning';
 import { checkApprovalRules } from './checkApprovalRules';
-import { checkApprovers, checkArtifacts } from './checkConnectedNamespaces';
+import {
+  checkApprovers,
+  checkArtifacts,
+  checkOperators,
+  checkPermissions,
+} from './checkConnectedNamespaces';
 import { checkCronWorkflows } from './checkCronWorkflows';
 import { checkLaunchers } from './checkLaunchers';
 import { checkListedTemplates } from './checkListedTemplates';
 import { checkPatternNamespaces } from './checkPatternNamespaces';
+import { checkRetryRole } from './checkRetryRole';
 import { checkRollbacks } from './checkRollbacks';
 import { checkStartLocks } from './checkStartLocks';
 import { checkPatternLeftovers, checkWriteAccess } from './checkReadOnly';
@@ -117,25 +123,28 @@ interface Finding {
 async function checkNamespace(
   base: Context,
   connection: Connection,
-  checksFiles: boolean,
+  isFirst: boolean,
 ): Promise<Finding[]> {
   const context = { ...base, connection };
   const run = (what: string, check: Promise<SetupLine[]>) =>
     check.catch(error => [skippedCheck(getErrorMessage(error), what)]);
+  const { namespace, operators } = connection;
   const results = await Promise.all([
     run('Owner', checkOwner(context)),
     run('Approvers', checkApprovers(context)),
     run('Approval rules', checkApprovalRules(context)),
-    // The namespaces share a bucket.
-    checksFiles ? run('Files', checkArtifacts(context)) : [],
+    // The namespaces share a bucket and a ClusterRole.
+    isFirst ? run('Files', checkArtifacts(context)) : [],
+    isFirst && operators ? run('Permissions', checkPermissions(context)) : [],
     run('Templates', checkListedTemplates(context)),
     run('Launchers', checkLaunchers(context)),
+    run('Operators', checkOperators(context)),
+    operators ? run('Retries', checkRetryRole(context)) : [],
     run('Rollbacks', checkRollbacks(context)),
     run('Locks', checkStartLocks(context)),
     run('Write access', checkWriteAccess(context)),
     checkCronWorkflows(context.store, connection),
   ]);
-  const { namespace } = connection;
   return results.flat().map(line => ({ namespace, line }));
 }
 

@@ -149,10 +149,11 @@ export async function checkConnectedRbac(
   user: string,
   connection: Connection,
 ): Promise<SetupProblem[]> {
-  const { namespace, readOnly } = connection;
-  // Only showAllRuns needs CronWorkflows, and they have a check of their own.
+  const { namespace, readOnly, operators } = connection;
+  // Reading CronWorkflows has a check of its own, and only operators need their finalizers.
   const rights = PORTAL_RIGHTS[readOnly ? 'readOnly' : 'connected'].filter(
-    ({ resource }) => resource !== 'cronworkflows',
+    ({ resource, subresource }) =>
+      resource !== 'cronworkflows' || (operators && subresource),
   );
   const missing = await findMissingPermissions(apiFetch, rights, namespace);
   if (missing.length === 0) return [];

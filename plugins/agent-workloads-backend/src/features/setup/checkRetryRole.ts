@@ -6,16 +6,16 @@ import { formatSubjectFlag } from './checkRbac';
 
 const ROLE = 'agent-workloads-portal-retry';
 
-/** Says how to enable retries in a namespace whose templates people can launch. */
+/** Says how to enable retries in a namespace that has operators, or whose templates people can launch. */
 export async function checkRetryRole(context: {
   store: ClusterStore;
   connection: Connection;
   user: string;
 }): Promise<SetupLine[]> {
   const { store, connection, user } = context;
-  const { namespace } = connection;
+  const { namespace, operators } = connection;
   if (
-    listConnectedTemplates(store, connection).length === 0 ||
+    (!operators && listConnectedTemplates(store, connection).length === 0) ||
     (await store.mayDeletePods(namespace))
   )
     return [];

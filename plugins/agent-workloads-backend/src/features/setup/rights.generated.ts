@@ -492,6 +492,13 @@ export const PORTAL_RIGHTS = {
       "name": ""
     },
     {
+      "verb": "update",
+      "group": "argoproj.io",
+      "resource": "cronworkflows",
+      "subresource": "finalizers",
+      "name": ""
+    },
+    {
       "verb": "get",
       "group": "",
       "resource": "pods",
