@@ -79,6 +79,30 @@ it.each([
   expect(() => read(entries, clusters)).toThrow(message);
 });
 
+describe('operators', () => {
+  const operators = ['{owner}', 'user:default/ada'];
+
+  it('can name the owner, and are absent by default', () => {
+    const entries = [{ showAllRuns: true, operators }, { namespace: 'ml' }];
+    expect(read(entries).map(each => each.operators)).toEqual([
+      [ENTRY.owner, 'user:default/ada'],
+      undefined,
+    ]);
+  });
+
+  it.each([
+    [{ readOnly: true }, "[0].operators can't be set beside readOnly"],
+    [{}, '[0].operators needs showAllRuns: true'],
+    [{ showAllRuns: false }, '[0].operators needs showAllRuns: true'],
+    [
+      { showAllRuns: true, operators: ['ci'] },
+      '[0].operators[0] must be a full entity ref',
+    ],
+  ])('are refused with %j', (entry, message) => {
+    expect(() => read([{ operators, ...entry }])).toThrow(message);
+  });
+});
+
 describe('approval rules', () => {
   const rule = {
     name: 'production',

@@ -147,3 +147,20 @@ it('accepts a pattern that no environment can match', () => {
   const entries = [{ namespace: 'jobs-*-argo' }];
   expect(read(entries, { provisioning }).connectionPatterns).toHaveLength(1);
 });
+
+it("makes the Namespace's owner an operator, and its next owner instead", () => {
+  const entry = { showAllRuns: true, operators: ['{owner}'] };
+  const [pattern] = read([entry]).connectionPatterns;
+  const listOperators = (owner: string) =>
+    pattern &&
+    connectByPattern(pattern, {
+      name: 'jobs-a',
+      labels: CONSENT,
+      annotations: { [ANNOTATIONS.owner]: owner },
+    })?.operators;
+  expect(['', 'payments', 'data'].map(listOperators)).toEqual([
+    [ENTRY.owner],
+    ['group:default/payments'],
+    ['group:default/data'],
+  ]);
+});
