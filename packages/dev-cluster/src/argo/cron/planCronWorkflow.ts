@@ -104,10 +104,10 @@ function listExpiredRuns(
   { spec = {} }: CronWorkflow,
   runs: readonly Workflow[],
 ): Workflow[] {
-  // The names end in the scheduled time.
+  const getEnd = (run: Workflow) => run.status?.finishedAt ?? '';
   const newestFirst = runs
     .filter(isFinished)
-    .sort((a, b) => b.metadata.name.localeCompare(a.metadata.name));
+    .sort((a, b) => getEnd(b).localeCompare(getEnd(a)));
   const hasSucceeded = (run: Workflow) => run.status?.phase === 'Succeeded';
   return [
     ...newestFirst

@@ -106,6 +106,34 @@ it('skips a time while a run is active, and keeps only its history limit', async
   expect(readStatus()).toMatchObject({ active: [] });
 });
 
+it('keeps the runs that ended last, whatever their names', async () => {
+  const { apiVersion, kind, metadata } = await create({
+    successfulJobsHistoryLimit: 1,
+  });
+  for (const [minute, name] of ['report-manual', 'report-1'].entries()) {
+    const run = await store.create(KINDS.Workflow, {
+      apiVersion,
+      kind: 'Workflow',
+      metadata: {
+        ...REF,
+        name,
+        labels: { 'workflows.argoproj.io/cron-workflow': REF.name },
+        ownerReferences: [
+          { apiVersion, kind, name: REF.name, uid: metadata.uid ?? '' },
+        ],
+      },
+    });
+    await store.mutate(KINDS.Workflow, run.metadata, draft => {
+      draft.status = {
+        phase: 'Succeeded',
+        finishedAt: `2027-01-04T09:0${minute}:00Z`,
+      };
+    });
+  }
+  await pass(0);
+  expect(listRuns()).toMatchObject([{ metadata: { name: 'report-1' } }]);
+});
+
 it('starts nothing while it is suspended, or when it is resumed', async () => {
   await create({ suspend: true });
   await pass(MINUTE + 10_000);
