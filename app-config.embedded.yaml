@@ -14,6 +14,7 @@ agentWorkloads:
       owner: group:default/platform
       approvers: [group:default/approvers]
       showAllRuns: true
+      operators: ['{owner}']
       templates:
         - { name: plan-and-apply, parameters: [stack] }
         - { name: release, parameters: [version] }

@@ -5,6 +5,7 @@ const { once } = require('node:events');
 const fs = require('node:fs');
 const { join } = require('node:path');
 const { setTimeout: sleep } = require('node:timers/promises');
+const { createFailedJob } = require('./createFailedJob');
 const { claimFolder } = require('./dataFolder');
 const { launchSample } = require('./launchSample');
 const { localEnv } = require('./localEnv');
@@ -272,6 +273,9 @@ async function launchExamples(cluster, { namespace, portalPort }, signal) {
         } ${await response.text()}`,
       );
   }
+  const { kubernetes } = cluster.endpoints;
+  if (!(await isSampleNamespaceTaken(kubernetes)))
+    await createFailedJob(kubernetes);
 }
 
 /** Values that were changed with kubectl survive a restart, and then take precedence over `--model`. */
