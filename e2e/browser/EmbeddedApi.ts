@@ -15,7 +15,7 @@ interface ObjectList {
 
 /** The embedded cluster's API with an administrator's rights. Tests use it to check what the portal shows. */
 export class EmbeddedApi {
-  private readonly server: string;
+  readonly server: string;
 
   /** `path` is the cluster's kubeconfig. `npm test` sets KUBECONFIG. */
   constructor(path = process.env.KUBECONFIG ?? '.agent-workloads/kubeconfig') {

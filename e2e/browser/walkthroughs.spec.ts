@@ -1,7 +1,10 @@
 import { writeFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
+// eslint-disable-next-line @backstage/no-relative-monorepo-imports
+import { createFailedJob } from '../../scripts/lib/createFailedJob';
 import { hasEnded, isWaiting, Person } from '../Person';
 import { aRequester, PORTAL } from './asking';
+import { EmbeddedApi } from './EmbeddedApi';
 import { open } from './portal';
 import { applyRefunds, runRefunds } from './refunds';
 import { waitForRun } from './waitForRun';
@@ -27,6 +30,37 @@ async function describeAnalysis(page: Page, docs: Walkthrough): Promise<void> {
     if (index > 0) await docs.select('Add URL');
     await docs.fill(`URL ${index + 1}`, url);
   }
+}
+
+async function repairBackup(page: Page, docs: Walkthrough): Promise<void> {
+  // `npm start` creates this job. No scheduled run may repair it during the test.
+  await createFailedJob(new EmbeddedApi().server, {
+    schedules: [`0 ${(new Date().getUTCHours() + 12) % 24} * * *`],
+  });
+  await docs.switchUser('Petra Lind');
+  await docs.select('Notifications', 'link');
+  const title = 'Failing: nightly-backup in team-platform';
+  await expect(async () => {
+    await page.reload();
+    await expect(page.getByText(title)).toBeVisible({ timeout: 15_000 });
+  }).toPass();
+  await docs.select(title, page.getByRole('link'));
+  await expect(page).toHaveURL(/\/cron-workflows\//);
+  await page
+    .locator('a[href*="/embedded/team-platform/nightly-backup-"]')
+    .first()
+    .click();
+  await expect(
+    page.getByText(docs.read(/log says `(.*?)`/)).first(),
+  ).toBeVisible();
+  await page.goBack();
+  await docs.select('Run now');
+  await docs.select('Run now', page.getByRole('dialog').getByRole('button'));
+  await expect(page).not.toHaveURL(/\/cron-workflows\//);
+  await waitForRun(page, hasEnded);
+  await docs.select('Workloads', 'link');
+  await docs.select('Schedules', 'tab');
+  await docs.see('Healthy', page.getByRole('row', { name: /nightly-backup/ }));
 }
 
 test('Your first run', async ({ page }) => {
@@ -72,6 +106,8 @@ test('Your first run', async ({ page }) => {
   await expect(page.getByRole('region', { name: 'Report' })).toContainText(
     'Screenshots',
   );
+
+  await repairBackup(page, docs);
   docs.expectAllLabelsSeen();
 });
 
