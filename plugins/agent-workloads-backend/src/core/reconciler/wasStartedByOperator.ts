@@ -5,7 +5,10 @@ import {
 } from '../domain/workload/repairs/Repair';
 import type { RepairStore } from '../storage/RepairStore';
 
-/** True if an operator began this attempt of an outside run. Without the database, Argo's labels decide, so that a stop still ends it. */
+/**
+ * True if an operator began this attempt of an outside run. Argo's next action replaces the labels of a retry, so they
+ * decide only while the database is unavailable.
+ */
 export async function wasStartedByOperator(
   repairs: RepairStore,
   {
@@ -14,10 +17,10 @@ export async function wasStartedByOperator(
     workflow,
   }: { clusterUid: string; attempt: number; workflow?: Workflow },
 ): Promise<boolean> {
-  if (!workflow || !mayHaveRepair(workflow)) return false;
+  if (!workflow) return false;
   const { startedAt } = workflow.status ?? {};
   return repairs.list({ ...workflow.metadata, clusterUid }).then(
     all => findAttemptRepair(all, { attempt, startedAt }) !== undefined,
-    () => true,
+    () => mayHaveRepair(workflow),
   );
 }

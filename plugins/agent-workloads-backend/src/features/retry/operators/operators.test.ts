@@ -391,6 +391,27 @@ describe('Retry', () => {
     );
   });
 
+  it("is terminated by an emergency stop after Argo's next action has replaced the labels", async () => {
+    const { fail, call, listWorkflows, pass, store } = await setUp();
+    const path = await fail();
+    await call('grace', 'post', `${path}/retry`)
+      .send({ attempt: 1 })
+      .expect(200);
+    for (const workflow of listWorkflows()) {
+      const labels = {
+        ...workflow.metadata.labels,
+        [`${ARGO}/action`]: 'Resume',
+      };
+      store.put({ ...workflow, metadata: { ...workflow.metadata, labels } });
+    }
+    await pass();
+    await call('ada', 'post', '/emergency-stops')
+      .send({ scope: {}, reason: 'Incident' })
+      .expect(201);
+    await pass(1, 1);
+    expect(listWorkflows()[0]?.spec.shutdown).toBe('Terminate');
+  });
+
   it("waits for Argo's kill timer", async () => {
     const { fail, call, api } = await setUp();
     const node = { message: 'Step exceeded its deadline' };

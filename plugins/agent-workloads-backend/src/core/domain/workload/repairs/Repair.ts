@@ -26,7 +26,7 @@ export function findAttemptRepair(
   );
 }
 
-/** Spares other Workflows a query. The backend names an operator in Argo's labels by their entity ref. */
+/** Only a hint. The backend names an operator in Argo's labels by their entity ref. */
 export function mayHaveRepair(workflow: Workflow): boolean {
   return [...listCreatorValues(workflow), ...readRetrierLabels(workflow)].some(
     value => value.startsWith('user-'),
