@@ -412,6 +412,35 @@ describe('Retry', () => {
     expect(listWorkflows()[0]?.spec.shutdown).toBe('Terminate');
   });
 
+  it("is refused if a rule matches a later step's template that Argo hasn't stored", async () => {
+    const rule = {
+      ...PRODUCTION,
+      match: { template: ['deploy'], parameters: {} },
+    };
+    const { fail, call, listWorkflows, store } = await setUp({
+      approvalRules: [rule],
+    });
+    const templateRef = { name: 'wrapper', template: 'main' };
+    const path = await fail({}, { release: { depends: 'push', templateRef } });
+    for (const workflow of listWorkflows()) {
+      const { spec, status } = workflow;
+      store.put({ ...aTemplate({ metadata: { name: 'job' } }), spec });
+      store.put({
+        ...workflow,
+        spec: { workflowTemplateRef: { name: 'job' } },
+        status: { ...status, storedWorkflowTemplateSpec: spec },
+      });
+    }
+    store.put({
+      ...aTemplate({ metadata: { name: 'wrapper' } }),
+      spec: callsDeploy(),
+    });
+    const { text } = await call('grace', 'post', `${path}/retry`)
+      .send({ attempt: 1 })
+      .expect(409);
+    expect(text).toContain('rule production may apply');
+  });
+
   it("waits for Argo's kill timer", async () => {
     const { fail, call, api } = await setUp();
     const node = { message: 'Step exceeded its deadline' };

@@ -52,8 +52,15 @@ function checkWorkflow(
     lookup,
     parameters: undefined,
   });
-  // Only the Workflow's own reference says whether it has a template, and a retry keeps the templates that Argo stored.
-  const planned = { ...workflow, status: workflow.status ?? status };
+  // Only the Workflow's own reference says whether it has a template, and a retry keeps the templates that Argo stored. It reads the others anew.
+  const storedTemplates = {
+    ...status?.storedTemplates,
+    ...workflow.status?.storedTemplates,
+  };
+  const planned = {
+    ...workflow,
+    status: { ...(workflow.status ?? status), storedTemplates },
+  };
   const [rule] = matchWorkflowStartRules(connection, planned);
   if (rule)
     return `The approval rule ${rule.name} ${
