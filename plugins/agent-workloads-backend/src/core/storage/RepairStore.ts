@@ -29,10 +29,18 @@ export class RepairStore {
     this.#db = db;
   }
 
-  async add(
+  /**
+   * `isWritten` keeps a repeated request from creating the Workflow again after Argo has deleted it. Such a repair also
+   * replaces one that another operator only asked for, and a row that a failover has lost.
+   */
+  async save(
     key: WorkflowKey,
     repair: Repair,
-    { cronWorkflow, now }: { cronWorkflow?: string; now: Date },
+    {
+      cronWorkflow,
+      now,
+      isWritten,
+    }: { cronWorkflow?: string; now: Date; isWritten: boolean },
   ): Promise<void> {
     await this.#db<Row>(TABLE)
       .insert({
@@ -40,18 +48,11 @@ export class RepairStore {
         retried_at: repair.retriedAt ?? '',
         cron_workflow: cronWorkflow ?? null,
         requested_at: now.toISOString(),
-        is_written: false,
+        is_written: isWritten,
         repair: JSON.stringify(repair),
       })
       .onConflict(['cluster_uid', 'namespace', 'workflow_name', 'retried_at'])
-      .merge(['requested_at']);
-  }
-
-  /** Keeps a repeated request from creating the Workflow again after Argo has deleted it. */
-  async markWritten(key: WorkflowKey): Promise<void> {
-    await this.#db<Row>(TABLE)
-      .where(toColumns(key))
-      .update({ is_written: true });
+      .merge(isWritten ? ['is_written', 'repair'] : ['requested_at']);
   }
 
   async list(

@@ -329,6 +329,19 @@ describe('Run again', () => {
     });
   });
 
+  it('names the operator whose request wrote the Workflow', async () => {
+    const { fail, call, store, get } = await setUp();
+    const path = `${await fail()}/run-again`;
+    jest
+      .spyOn(store, 'createWorkflow')
+      .mockRejectedValueOnce(new Error('Down'));
+    await call('grace', 'post', path).send(AGAIN).expect(500);
+    const { body } = await call('linus', 'post', path).send(AGAIN).expect(200);
+    expect(
+      await get(`/workloads/embedded/demo/${body.workload}`),
+    ).toMatchObject({ external: { repair: { by: 'user:default/linus' } } });
+  });
+
   it('works after the workload has left the cluster, but not for a new owner or without the Workflow', async () => {
     const { fail, call, store, connect } = await setUp();
     const path = await fail();

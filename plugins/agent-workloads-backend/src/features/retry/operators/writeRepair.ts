@@ -88,11 +88,13 @@ export async function writeRepair(
   const authors = [...new Set([...repair.authors, ...labeled])];
   const key = { ...workflow.metadata, clusterUid: store.clusterUid };
   const cronWorkflow = findExclusiveCron(store, workflow);
-  await repairs.add(
-    key,
-    { ...repair, authors },
-    { cronWorkflow, now: clock.now() },
-  );
+  const save = (isWritten: boolean) =>
+    repairs.save(
+      key,
+      { ...repair, authors },
+      { cronWorkflow, now: clock.now(), isWritten },
+    );
+  await save(false);
   // Each of two simultaneous requests is stored before it looks for the other.
   const since = new Date(clock.now().getTime() - CACHE_DELAY_MS);
   const other =
@@ -112,7 +114,7 @@ export async function writeRepair(
   });
   // The run has started, so neither may fail the request. The controller creates the workload too, only later.
   await Promise.all([
-    repairs.markWritten(key),
+    save(true),
     createExternalWorkload(context, store, { workflow: written, connection }),
   ]).catch(error =>
     context.logger.warn(
