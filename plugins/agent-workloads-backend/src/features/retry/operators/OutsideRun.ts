@@ -1,4 +1,5 @@
 import { agentWorkloadReadPermission } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ConflictError } from '@backstage/errors';
 import type { ReadContext } from '../../../core/api/artifacts/readArtifacts';
 import { previewNewerRuns } from '../../../core/api/gates/listNewerRuns';
 import type { WorkloadRef } from '../../../core/api/permissions/resource';
@@ -51,10 +52,12 @@ export async function findOutsideRun(
   const connection = findKnownConnection(context.clusters, ref);
   if (!connection?.operators) return undefined;
   const store = getClusterOrThrow(context.clusters, ref.cluster);
-  const uid = ref.uid ?? store.workloads.get(ref)?.metadata.uid;
+  const live = context.liveWorkloads.find(ref);
+  const uid = ref.uid ?? live?.stored.metadata.uid;
   const record = await context.history.findByName({ ...ref, uid });
-  const workflowRef = record?.spec.orchestration.workflowRef;
-  if (!record || !workflowRef) return undefined;
+  const workflowRef = (record ?? live?.stored)?.spec.orchestration.workflowRef;
+  const resource = record ? toArchivedResource(record) : live?.resource;
+  if (!resource || !workflowRef) return undefined;
   const caller = await context.callers.resolve(
     context.credentials,
     {
@@ -63,16 +66,20 @@ export async function findOutsideRun(
     },
     { fresh: true },
   );
-  const resource = toArchivedResource(record);
   if (!caller.readable.includes(resource))
     throw createWorkloadNotFoundError(ref);
   const request = toRerunRequest({ store, connection }, caller, resource);
+  const by = assertOperator(request);
+  if (!record)
+    throw new ConflictError(
+      "The archive doesn't have this run, so Backstage can't repeat it. Check that no earlier request has done so, and then use Argo",
+    );
   const { namespace, workloadUid } = record;
   return {
     ...request,
-    by: assertOperator(request),
+    by,
     record,
-    resource,
+    resource: toArchivedResource(record),
     status: { ...record.status, phase: record.phase },
     seals: createWorkloadSeals(context.sealer, store.clusterUid, {
       metadata: { namespace, uid: workloadUid },
