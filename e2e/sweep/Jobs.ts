@@ -3,13 +3,19 @@ import { advanceWorkflow, type ArgoNode, type Workflow } from './backend';
 import { EXIT_HANDLER } from './events';
 import type { World } from './World';
 
+export type StepEnds = Record<string, 'Succeeded' | 'Failed'>;
+
 export const getAttempt = ({ metadata }: Workflow): number =>
   Number(metadata.labels?.[LABELS.attempt]);
+
+/** How long a deleted pod of a team's run stays. That is past Argo's next turn. */
+const POD_DELETION_MS = 400;
 
 /** Argo, for a run that can have a start gate and a retry. It knows suspensions, pods and an exit handler. */
 export class Jobs {
   readonly #world: World;
   readonly #suspended = new Set<string>();
+  readonly #deletedPods = new Set<string>();
 
   constructor(world: World) {
     this.#world = world;
@@ -22,9 +28,12 @@ export class Jobs {
     const deletePod = cluster.deletePod.bind(cluster);
     cluster.deletePod = async (ref, uid) => {
       const [run = '', step = ''] = uid.split('/');
-      if (cluster.stepPods.some(pod => pod.uid === uid))
-        world.record({ kind: 'podDeleted', run, step });
-      await deletePod(ref, uid);
+      if (this.#deletedPods.has(uid)) return;
+      this.#deletedPods.add(uid);
+      world.record({ kind: 'podDeleted', run, step });
+      if (world.story.hasOperators)
+        void world.sleep(POD_DELETION_MS).then(() => deletePod(ref, uid));
+      else await deletePod(ref, uid);
     };
   }
 
@@ -36,8 +45,8 @@ export class Jobs {
       world.record({ kind: 'resumed', run, gate: 'start' });
   }
 
-  /** One turn of Argo's controller. A slow step takes one turn, and fails in the first attempt. */
-  advance(workflow: Workflow, run: string): Workflow {
+  /** One turn of Argo's controller. Without `ends`, a slow step takes one turn, and fails in the first attempt. */
+  advance(workflow: Workflow, run: string, ends?: StepEnds): Workflow {
     const { cluster, clock, story } = this.#world;
     const { metadata, spec } = workflow;
     const now = clock.now().toISOString().replace(/\.\d+/, '');
@@ -50,7 +59,7 @@ export class Jobs {
       startedAt: now,
       ...workflow.status,
       phase: 'Running' as const,
-      storedWorkflowTemplateSpec: stored,
+      ...(spec.workflowTemplateRef && { storedWorkflowTemplateSpec: stored }),
     };
     // Argo ignores even a shutdown.
     if (spec.suspend) return { ...workflow, status };
@@ -64,7 +73,7 @@ export class Jobs {
         tasks: story.tasks,
         spec: stored,
         now,
-        ends: Object.fromEntries(slow.map(({ name }) => [name, end])),
+        ends: ends ?? Object.fromEntries(slow.map(({ name }) => [name, end])),
         proposalKey: () => '',
       },
     );

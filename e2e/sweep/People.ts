@@ -9,11 +9,12 @@ import {
   type GateDossier,
   type PipelinePolicy,
   type ProposedAction,
+  type RequestResult,
   type RevocationResult,
   type RunAgainRequest,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { APPROVERS, WEBHOOKS } from './backstage';
+import { APPROVERS, AUTHOR, OPERATOR, WEBHOOKS } from './backstage';
 import type { Ending, Vote } from './events';
 import { getNamespace, NAMESPACE } from './namespaces';
 import { toPolicyText, type Policy } from './policies';
@@ -22,6 +23,7 @@ import { getRunName, listVotes, type World } from './World';
 
 const PLACE = { cluster: 'embedded', namespace: NAMESPACE };
 const TIMEOUT_MS = 5_000;
+const MAX_TRIES = 10;
 const WEBHOOK_WAIT_SECONDS = 60;
 const CLEANUP_WAIT_SECONDS = 40;
 
@@ -55,8 +57,12 @@ export class People {
   }
 
   backUp(): void {
-    const { backups, database, network } = this.#world;
-    backups.push({ call: network.calls.length, content: database.backUp() });
+    const { backups, database, network, time } = this.#world;
+    backups.push({
+      call: network.calls.length,
+      time,
+      content: database.backUp(),
+    });
   }
 
   async launch(
@@ -258,6 +264,10 @@ export class People {
       excluded,
       edited: edited && this.#editAmounts(run, edited),
     };
+    const mayBeBarred =
+      this.#world.story.hasOperators &&
+      run !== 'own' &&
+      [AUTHOR, OPERATOR].includes(by);
     for (; ; await this.wait(1)) {
       const open = await this.untilOpen(run, vote.gate, vote.attempt);
       if (!open) return;
@@ -277,13 +287,13 @@ export class People {
             selection: excluded || edited ? selection : undefined,
           },
         },
-        [404, 409],
+        mayBeBarred ? [403, 404, 409] : [404, 409],
       );
       this.#world.record({
         kind: status === 201 ? 'voteAccepted' : 'voteRefused',
         ...vote,
       });
-      if (status === 201) return;
+      if (status === 201 || status === 403) return;
     }
   }
 
@@ -346,7 +356,10 @@ export class People {
   }
 
   /** Selects Retry, and again if that is refused, because a stop may be released. Returns whether the next attempt began. */
-  async retry(run: string, { tries = 10, by = 'ada' } = {}): Promise<boolean> {
+  async retry(
+    run: string,
+    { tries = MAX_TRIES, by = 'ada' } = {},
+  ): Promise<boolean> {
     const world = this.#world;
     const path = `${getPath(this.#require(run))}/retry`;
     world.record({ kind: 'retrying', run });
@@ -382,6 +395,39 @@ export class People {
       body: { attempt: 1, specDigest: controls?.specDigest, changes },
     });
     while (this.#require(run).status?.attempt !== 2) await this.wait(1);
+  }
+
+  runNow(cronWorkflow: string): Promise<void> {
+    return this.#startNewRun(`${cronWorkflow}-new`, {
+      path: `/cron-workflows/embedded/${NAMESPACE}/${cronWorkflow}/runs`,
+    });
+  }
+
+  /** Selects Run again on the page of a failed outside run. */
+  resubmit(run: string): Promise<void> {
+    return this.#startNewRun(`${run}-new`, {
+      path: `${getPath(this.#require(run))}/run-again`,
+      body: { attempt: 1, specDigest: '' },
+    });
+  }
+
+  /** The operator tries again with the same key if that is refused, because a stop may be released. */
+  async #startNewRun(
+    run: string,
+    request: Pick<HttpRequest, 'path' | 'body'>,
+  ): Promise<void> {
+    const world = this.#world;
+    world.record({ kind: 'runningAgain', run });
+    for (let left = MAX_TRIES; left > 0; left -= 1, await this.wait(1)) {
+      const { status, body } = await this.send<
+        RequestResult & { error?: string }
+      >({ ...request, method: 'POST', by: OPERATOR, key: `start-${run}` }, [
+        409,
+      ]);
+      const kind = status === 409 ? 'launchRefused' : 'launchAccepted';
+      world.record({ kind, run, id: body.workload, error: body.error });
+      if (status !== 409) return;
+    }
   }
 
   /** Stops a pipeline, or everything. Returns a function that releases the stop. */

@@ -1,13 +1,34 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  ARGO_API_VERSION,
+  type WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { aDagSpec, advanceWorkflow, type Workflow } from './backend';
-import { NAMESPACE } from './namespaces';
+import { AUTHOR } from './backstage';
+import type { StepEnds } from './Jobs';
+import { NAMESPACE, toRunName } from './namespaces';
 import type { World } from './World';
 
 const getGate = ({ metadata, status }: Workflow) =>
   status?.nodes?.[`${metadata.name}-gate`];
 
 const withEnv = (value: string) => ({ parameters: [{ name: 'env', value }] });
+
+const CREATOR = 'workflows.argoproj.io/creator';
+/** As with a copy of a launched run's manifest. A new Workflow must not inherit them. */
+const OUR_KEYS = { 'agent-workloads.io/note': 'copied' };
+const AUTHORED = { [`${CREATOR}-preferred-username`]: AUTHOR };
+const TERMINATION = ['/metadata/resourceVersion', '/spec/shutdown'];
+
+/** Our labels, annotations and finalizers, and a suspension. */
+const listMarks = (workflow?: Workflow): string[] => {
+  const { labels, annotations, finalizers = [] } = workflow?.metadata ?? {};
+  const keys = [...Object.keys({ ...labels, ...annotations }), ...finalizers];
+  return [
+    ...keys.filter(key => key.includes('agent-workloads.io')),
+    ...(workflow?.spec.suspend ? ['spec.suspend'] : []),
+  ];
+};
 
 /** The paths at which two objects differ. */
 function listChanges(before: unknown, after: unknown, path = ''): string[] {
@@ -24,9 +45,13 @@ function listChanges(before: unknown, after: unknown, path = ''): string[] {
 
 /** A team that uses Argo without Backstage. It records every change to its Workflows that isn't its own or Argo's. */
 export class Team {
+  /** True once the backend has created or reset a Workflow. */
+  isRepaired = false;
   readonly #world: World;
   readonly #workflows = new Map<string, Workflow>();
   readonly #retried = new Set<string>();
+  /** Their first slow step fails, until they are retried. */
+  readonly #failing = new Set<string>();
   #mayFinish = false;
 
   constructor(world: World) {
@@ -34,10 +59,16 @@ export class Team {
   }
 
   /** `argo submit` */
-  submit(run: string, env?: string): void {
+  submit(
+    run: string,
+    env?: string,
+    metadata?: Partial<Workflow['metadata']>,
+  ): void {
     const { story, clock } = this.#world;
+    // Argo's sign-in can name a user just as the backend names an operator.
+    const labels = { [CREATOR]: `user-default-${AUTHOR}` };
     this.#put({
-      apiVersion: 'argoproj.io/v1alpha1',
+      apiVersion: ARGO_API_VERSION,
       kind: 'Workflow',
       metadata: {
         name: run,
@@ -45,12 +76,53 @@ export class Team {
         uid: `uid-${run}`,
         resourceVersion: '',
         creationTimestamp: clock.now().toISOString(),
+        ...(story.hasOperators && { labels }),
+        ...metadata,
       },
       spec: {
         ...aDagSpec(story.tasks),
         ...(env && { arguments: withEnv(env) }),
       },
     });
+  }
+
+  submitFailing(run: string): void {
+    this.#failing.add(run);
+    this.submit(run, undefined, {
+      labels: { ...AUTHORED, ...OUR_KEYS },
+      annotations: OUR_KEYS,
+    });
+  }
+
+  /** Its schedule is never due. */
+  addCronWorkflow(name: string): void {
+    const { story, clock, cluster } = this.#world;
+    const workflowMetadata = {
+      labels: OUR_KEYS,
+      annotations: OUR_KEYS,
+      finalizers: Object.keys(OUR_KEYS),
+    };
+    cluster.cronWorkflows.receive(
+      {
+        apiVersion: ARGO_API_VERSION,
+        kind: 'CronWorkflow',
+        metadata: {
+          name,
+          namespace: NAMESPACE,
+          uid: `uid-${name}`,
+          resourceVersion: '1',
+          creationTimestamp: clock.now().toISOString(),
+          labels: AUTHORED,
+        },
+        spec: {
+          schedules: ['0 0 1 1 *'],
+          concurrencyPolicy: 'Forbid',
+          workflowMetadata,
+          workflowSpec: aDagSpec(story.tasks),
+        },
+      },
+      false,
+    );
   }
 
   hasEnded(run: string): boolean {
@@ -109,7 +181,11 @@ export class Team {
 
   /** One turn of Argo's controller. In a story with a retry, a slow step takes one turn, and fails until the run is retried. */
   advance(): void {
-    const { tasks, hasRetry } = this.#world.story;
+    const { tasks, hasRetry, hasOperators } = this.#world.story;
+    if (hasOperators) {
+      this.#advanceJobs();
+      return;
+    }
     const slow = tasks.filter(
       ({ isSlow }) => isSlow && (hasRetry || this.#mayFinish),
     );
@@ -130,22 +206,67 @@ export class Team {
   /** Called after each write of the backend. It reads the stored Workflows, because the caches leave some out. */
   async recordWrites(): Promise<void> {
     const world = this.#world;
-    for (const [run, before] of this.#workflows) {
+    for (const [name, before] of this.#workflows) {
       const after = await world.cluster.readWorkflow(before.metadata);
       if (after === before) continue;
-      const gatePhase = after && getGate(after)?.phase;
-      world.record({
-        kind: 'written',
-        run,
-        gatePhase,
-        paths: listChanges(before, after),
-      });
-      if (gatePhase === 'Succeeded')
-        world.record(
-          { kind: 'resumed', run, gate: 'gate' },
-          world.resumeSentAt,
-        );
-      if (after) this.#workflows.set(run, after);
+      if (after) this.#workflows.set(name, after);
+      if (after && before.status?.finishedAt && !after.status?.finishedAt)
+        this.#recordRepair(after, before);
+      else this.#recordChange(before, after);
+    }
+    for (const workflow of world.cluster.externalWorkflows.list()) {
+      if (this.#workflows.has(workflow.metadata.name)) continue;
+      this.#workflows.set(workflow.metadata.name, workflow);
+      this.#recordRepair(workflow);
+    }
+  }
+
+  #recordChange(before: Workflow, after: Workflow | undefined): void {
+    const world = this.#world;
+    const { name } = before.metadata;
+    const run = toRunName(name);
+    const paths = listChanges(before, after).map(path =>
+      path.replace(name, run),
+    );
+    if (
+      after?.spec.shutdown === 'Terminate' &&
+      paths.every(path => TERMINATION.includes(path))
+    ) {
+      world.record({ kind: 'terminated', run });
+      return;
+    }
+    const gatePhase = after && getGate(after)?.phase;
+    world.record({ kind: 'written', run, gatePhase, paths });
+    if (gatePhase === 'Succeeded')
+      world.record({ kind: 'resumed', run, gate: 'gate' }, world.resumeSentAt);
+  }
+
+  /** `failed` is set for a retry, which keeps what the team has put on the Workflow. */
+  #recordRepair(workflow: Workflow, failed?: Workflow): void {
+    const world = this.#world;
+    const run = toRunName(workflow.metadata.name);
+    const kept = listMarks(failed);
+    const marks = listMarks(workflow).filter(mark => !kept.includes(mark));
+    this.#failing.delete(run);
+    this.isRepaired = true;
+    world.record(
+      failed ? { kind: 'started', run, attempt: 2 } : { kind: 'launched', run },
+    );
+    world.record({ kind: 'repaired', run, marks });
+  }
+
+  #advanceJobs(): void {
+    const { story, jobs } = this.#world;
+    const [first, ...later] = story.tasks.filter(({ isSlow }) => isSlow);
+    for (const [name, workflow] of this.#workflows) {
+      if (workflow.status?.finishedAt) continue;
+      const ends: StepEnds = {};
+      if (first)
+        ends[first.name] = this.#failing.has(name) ? 'Failed' : 'Succeeded';
+      if (this.#mayFinish)
+        for (const task of later) ends[task.name] = 'Succeeded';
+      const next = jobs.advance(workflow, toRunName(name), ends);
+      if (JSON.stringify(next) !== JSON.stringify(workflow)) this.#put(next);
     }
   }
 

@@ -22,13 +22,14 @@ import {
   APPROVERS,
   AUTHORS,
   CONNECTED,
+  OPERATOR,
   SETTINGS,
   START_RULE,
 } from './backstage';
 import { Database } from './Database';
 import type { Event, Happening, Vote } from './events';
 import { getAttempt, Jobs } from './Jobs';
-import { NAMESPACE, NEIGHBOR } from './namespaces';
+import { NAMESPACE, NEIGHBOR, toRunName } from './namespaces';
 import { Network } from './Network';
 import {
   aPipeline,
@@ -49,7 +50,8 @@ const WORK_MS = 1_500;
 
 /** What a story calls a run: the name of a team's Workflow, the target in a batch, and otherwise the objective up to a colon. */
 export const getRunName = ({ spec }: AgentWorkload): string =>
-  spec.orchestration.workflowRef?.name ??
+  (spec.orchestration.workflowRef &&
+    toRunName(spec.orchestration.workflowRef.name)) ??
   spec.orchestration.parameters?.component?.replace(/.*\//, '') ??
   spec.objective.replace(/:.*/, '');
 
@@ -89,7 +91,7 @@ export class World {
     what: string | Happening;
   }> = [];
   readonly replicas: Replica[] = [];
-  readonly backups: Array<{ call: number; content: Buffer }> = [];
+  readonly backups: Array<{ call: number; time: number; content: Buffer }> = [];
   readonly network: Network = new Network({
     time: () => this.time,
     length: () => this.events.length,
@@ -109,7 +111,7 @@ export class World {
   settings: TestBackendOptions = SETTINGS;
   readonly bucket = new InMemoryArtifactStore();
   readonly team = new Team(this);
-  readonly #jobs = new Jobs(this);
+  readonly jobs = new Jobs(this);
   readonly notifications: NotificationService = {
     send: async ({ recipients, payload: { title, scope } }) =>
       this.record({
@@ -198,10 +200,10 @@ export class World {
   }
 
   restore(backup: number): void {
-    const { content } = this.backups[backup] ?? {};
+    const { content, time = 0 } = this.backups[backup] ?? {};
     if (!content) throw new Error('The story has not taken this backup yet');
     this.database.restore(content);
-    this.record({ kind: 'restored', isEmpty: backup === 0 });
+    this.record({ kind: 'restored', isEmpty: backup === 0, backupTime: time });
   }
 
   startReplica(): Replica {
@@ -228,10 +230,10 @@ export class World {
   /** Sets the entry of `connectedNamespaces`, or its pattern, with these changes to the story's. Undefined removes it. */
   setConnection(changed: ConnectionChange | undefined): void {
     const { cluster, story } = this;
-    const { pipeline, variant } = story;
+    const { pipeline, variant, hasOperators } = story;
     const parameters = variant ? [VERSION.name] : [];
     const withAuthors = <T extends { approvers: string[] }>(terms: T): T =>
-      variant
+      variant || hasOperators
         ? { ...terms, approvers: [...terms.approvers, ...AUTHORS] }
         : terms;
     const connection = withAuthors({
@@ -244,6 +246,10 @@ export class World {
       requiredApprovals: story.approvals ?? 1,
       approvalRules: story.job?.hasStartRule ? [withAuthors(START_RULE)] : [],
       ...(story.hasReadOnlyTime && { showAllRuns: true }),
+      ...(hasOperators && {
+        showAllRuns: true,
+        operators: [`user:default/${OPERATOR}`],
+      }),
       ...changed,
     });
     const [pattern] = cluster.patterns;
@@ -342,7 +348,7 @@ export class World {
     const { cluster, bucket, story, clock } = this;
     const owner = this.#getOwner(workflow);
     if (story.job) {
-      const next = this.#jobs.advance(workflow, getRunName(owner));
+      const next = this.jobs.advance(workflow, getRunName(owner));
       if (JSON.stringify(next) !== JSON.stringify(workflow)) cluster.put(next);
       return;
     }
@@ -397,11 +403,10 @@ export class World {
       this.workloads.set(workload.metadata.uid, workload);
       if (isDeleted)
         this.record({ kind: 'removed', run: getRunName(workload) });
-      if (!workload.spec.orchestration.workflowRef)
-        once(workload.metadata.uid, {
-          kind: 'launched',
-          run: getRunName(workload),
-        });
+      once(workload.metadata.uid, {
+        kind: workload.spec.orchestration.workflowRef ? 'recorded' : 'launched',
+        run: getRunName(workload),
+      });
       // An emergency stop makes such a request too, in Linus's name.
       if (workload.status?.stopRequest?.by === 'user:default/ada')
         once(workload.metadata.uid, {
@@ -423,7 +428,7 @@ export class World {
       const run = getRunName(this.#getOwner(workflow));
       const attempt = getAttempt(workflow);
       once(metadata.uid, { kind: 'started', run, attempt });
-      this.#jobs.recordLift(workflow, run);
+      this.jobs.recordLift(workflow, run);
       for (const { type, phase, displayName: gate = '' } of Object.values(
         status?.nodes ?? {},
       ))

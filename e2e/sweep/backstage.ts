@@ -34,8 +34,12 @@ export const START_RULE = {
   requiredApprovals: 1,
 };
 
-/** In a story's variants, Ada launches and Rita retries. Both are approvers there, so only that can bar them. */
-export const AUTHORS = ['user:default/ada', 'user:default/rita'];
+/** Argo's labels name her as the creator of what an operator repeats. */
+export const AUTHOR = 'ada';
+export const OPERATOR = 'rita';
+
+/** In a story's variants too, Ada launches and Rita retries. Both are approvers in these stories, so only that can bar them. */
+export const AUTHORS = [AUTHOR, OPERATOR].map(name => `user:default/${name}`);
 
 /** Another group of the same people. */
 export const NEW_OWNER = 'group:default/treasury';
@@ -92,6 +96,11 @@ export const BACKSTAGE = {
   catalog: {
     ...STUBS.catalog,
     getEntityByRef: async (ref: string) => getEntity(ref),
+    getEntities: async ({ filter }: { filter: object }) => ({
+      items: AUTHORS.map(getEntity).filter(({ metadata }) =>
+        JSON.stringify(filter).includes(`"${metadata.name}"`),
+      ),
+    }),
     getEntitiesByRefs: async ({ entityRefs }: { entityRefs: string[] }) => ({
       items: entityRefs.map(getEntity),
     }),

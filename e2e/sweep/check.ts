@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Approval } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { MEMBERS } from './backstage';
+import { AUTHOR, MEMBERS, OPERATOR } from './backstage';
 import { EXIT_HANDLER, type Effect, type Ending, type Event } from './events';
 import { getNamespace, NAMESPACE, NEIGHBOR } from './namespaces';
 import { listBlocked, type Amounts } from './policies';
@@ -206,6 +206,27 @@ const isArchiveLost = (events: readonly Event[]) =>
     findChange(events, 'changing', 'deletesWorkloads') !== undefined) ||
   (has(events, 'restored', { isEmpty: true }) && isCleaningUp(events));
 
+/** The restore after an operator's write, if its backup is from before that. */
+function findLossOfRepair(
+  events: readonly Event[],
+  run: string,
+): Event | undefined {
+  const repair = select(events, 'repaired').find(event => event.run === run);
+  return select(events, 'restored').find(
+    restore =>
+      repair &&
+      restore.backupTime <= repair.time &&
+      before(events, restore).includes(repair),
+  );
+}
+
+/** Documented loss: a restore removes the failed run from the archive. An operator's request is then refused, even a repeated one. */
+const isRepairRefused = (events: readonly Event[]) =>
+  has(events, 'restored', { isEmpty: true }) &&
+  select(events, 'launchRefused', 'retryRefused').some(({ error }) =>
+    error?.includes("The archive doesn't have this run"),
+  );
+
 const INVARIANTS: Record<string, Invariant> = {
   *'nothing runs unapproved'(history) {
     const { story, events } = history;
@@ -244,7 +265,11 @@ const INVARIANTS: Record<string, Invariant> = {
       const earlier = select(before(events, event), kind).filter(
         other => other.run === run && other.step === step,
       ).length;
-      const isRetry = getAttempt(events, event) > 1;
+      // An operator's retry has no suspension, so it deletes the pod before its write.
+      const isRetry =
+        kind === 'podDeleted' && story.hasOperators
+          ? has(before(events, event), 'retrying', { run })
+          : getAttempt(events, event) > 1;
       const mayRepeat = isRetry && (step === failed || step === EXIT_HANDLER);
       const isAllowed =
         kind === 'podDeleted'
@@ -265,7 +290,10 @@ const INVARIANTS: Record<string, Invariant> = {
         run,
         attempt: 2,
       });
-      if (isReset !== (kind === 'retryAccepted'))
+      if (
+        isReset !== (kind === 'retryAccepted') &&
+        !isRepairRefused([...before(events, event), event])
+      )
         yield `${describe(event)}, but the cluster says otherwise`;
     }
     for (const start of select(events, 'started')) {
@@ -307,10 +335,56 @@ const INVARIANTS: Record<string, Invariant> = {
     }
   },
 
+  *"an operator's Workflow is written once, and stays the team's own"({
+    events,
+  }) {
+    for (const repair of select(events, 'repaired')) {
+      if (has(before(events, repair), 'repaired'))
+        yield `${describe(repair)} again`;
+      for (const mark of repair.marks) yield `${repair.run} has ${mark}`;
+    }
+  },
+
+  *"a stop terminates an operator's attempt, and nothing else"({
+    events,
+    endings,
+  }) {
+    for (const end of select(events, 'terminated')) {
+      const past = before(events, end);
+      if (!has(past, 'stopped') || !has(past, 'repaired', { run: end.run }))
+        yield describe(end);
+    }
+    // Each such story ends with a stop. A write that was on its way is under an earlier one.
+    for (const repair of endings ? select(events, 'repaired') : []) {
+      const { run } = repair;
+      const release =
+        isStopped(before(events, repair)) &&
+        select(events.slice(events.indexOf(repair)), 'released')[0];
+      const due = release ? before(events, release) : events;
+      // Documented loss: a restore forgets that an operator started the attempt.
+      if (!has(due, 'terminated', { run }) && !findLossOfRepair(events, run))
+        yield `${run} went on`;
+    }
+  },
+
+  *"neither the operator nor the earlier run's author approves"({ events }) {
+    for (const vote of select(events, 'voted')) {
+      const { run, by } = vote;
+      if (!has(events, 'repaired', { run })) continue;
+      // Documented loss: until a new run has its workload, only the database knows the earlier authors.
+      const loss = findLossOfRepair(events, run);
+      const isForgotten =
+        loss && !has(before(events, loss), 'recorded', { run });
+      if (by === OPERATOR || (by === AUTHOR && !isForgotten))
+        yield describe(vote);
+    }
+  },
+
   *"the record says who ended a team's gate"({ story, events, endings = [] }) {
     if (!story.isConnected || story.hasRetry || has(events, 'launched')) return;
     for (const { run, gates } of endings) {
       if (has(events, 'unpaused', { run })) continue;
+      if (story.hasOperators && !has(events, 'voted', { run })) continue;
       const decided = has(events, 'resumed', { run }) ? 'Approved' : 'Rejected';
       const truth = has(events, 'bypassed', { run }) ? 'Bypassed' : decided;
       const recorded = gates.map(({ state }) => state).join();
@@ -610,7 +684,8 @@ const INVARIANTS: Record<string, Invariant> = {
       if (event.kind === 'launchAccepted' || event.kind === 'launchRefused') {
         if (
           has(past, 'launched', { run: event.run }) !==
-          (event.kind === 'launchAccepted')
+            (event.kind === 'launchAccepted') &&
+          !isRepairRefused([...past, event])
         )
           yield `${describe(event)}, but the cluster says otherwise`;
       } else if (event.kind === 'voteRefused') {
@@ -668,7 +743,11 @@ const INVARIANTS: Record<string, Invariant> = {
     if (!endings) return;
     const isRestored = has(events, 'restored');
     for (const run of Object.keys(story.expected))
-      if (!endings.some(ending => ending.run === run) && !isArchiveLost(events))
+      if (
+        !endings.some(ending => ending.run === run) &&
+        !isArchiveLost(events) &&
+        !isRepairRefused(events)
+      )
         yield `${run} is missing`;
     for (const ending of endings) {
       const { run, approval } = ending;
@@ -720,6 +799,12 @@ function isDocumentedLoss(
   ending: Ending,
 ): boolean {
   const { run, state } = ending;
+  if (story.hasOperators)
+    return state === 'Failed'
+      ? isRepairRefused(events) &&
+          !has(events, 'repaired') &&
+          !has(events, 'voted', { run })
+      : state === 'Completed' && findLossOfRepair(events, run) !== undefined;
   // A restore removes the failed attempt from the archive, and its decisions can't be checked without that.
   if (story.job && state === 'Failed')
     return (

@@ -10,6 +10,10 @@ import type { Policy } from './policies';
 export type Happening =
   | { kind: 'launched' | 'finished' | 'bypassed' | 'removed'; run: string }
   | { kind: 'retried'; run: string }
+  // A team's Workflow gets its workload, or `shutdown: Terminate` and nothing else.
+  | { kind: 'recorded' | 'terminated'; run: string }
+  // The backend creates or resets a team's Workflow. `marks` are what sets it apart from one that Argo writes.
+  | { kind: 'repaired'; run: string; marks: string[] }
   // `argo resume` at a step that is no gate.
   | { kind: 'unpaused'; run: string }
   | { kind: 'retrying' | 'retryAccepted' | 'runningAgain'; run: string }
@@ -25,11 +29,16 @@ export type Happening =
   | { kind: 'resumed'; run: string; gate: string }
   | ({ kind: 'voted' | 'voteAccepted' | 'voteRefused' } & Vote)
   | { kind: 'executed'; run: string; action: string; amount?: number }
-  | { kind: 'launchAccepted' | 'launchRefused'; run: string; id?: string }
+  | {
+      kind: 'launchAccepted' | 'launchRefused';
+      run: string;
+      id?: string;
+      error?: string;
+    }
   | { kind: 'answered' | 'webhook'; run: string; approval: Approval }
   | { kind: 'stopAnswered'; stop: EmergencyStop }
   | { kind: 'stopped' | 'released' }
-  | { kind: 'restored'; isEmpty: boolean }
+  | { kind: 'restored'; isEmpty: boolean; backupTime: number }
   | { kind: 'changing' | 'changed'; effects: readonly Effect[] }
   | { kind: 'interrupted'; victim: string };
 

@@ -92,6 +92,8 @@ export async function planReplays(story: Story, { everyCall = false } = {}) {
   const idle = findIdlePolls(calls);
   const findTurns = story.hasAdmin ? findCallsOfChange : findTurningPoints;
   const turns = story.script ? findTurns(world) : undefined;
+  for (const index of story.hasOperators ? listCallsOfRepair(world) : [])
+    turns?.add(index);
   const replays = FAULTS.flatMap(fault => {
     const first =
       fault.backup === undefined
@@ -167,6 +169,18 @@ function findCallsOfChange({ network: { calls }, events }: World): Set<number> {
         ? [index]
         : [];
     }),
+  );
+}
+
+/** The calls from an operator's request to the moment of its write. */
+function listCallsOfRepair({ network: { calls }, events }: World): number[] {
+  const [start = 0, end = 0] = events
+    .filter(({ kind }) =>
+      ['retrying', 'runningAgain', 'repaired'].includes(kind),
+    )
+    .map(({ time }) => time);
+  return calls.flatMap(({ time }, index) =>
+    start <= time && time <= end ? [index] : [],
   );
 }
 

@@ -21,6 +21,7 @@ import { FAULTS } from './faults';
 import { DEFAULT_SEEDS, generateStory } from './generateStory';
 import { JOB_STORIES } from './jobStories';
 import { formatTrace, planReplays, play, type Replay } from './play';
+import { REPAIR_STORIES } from './repairStories';
 import { STORIES, type Story } from './stories';
 import { COMPARISONS } from './variants';
 
@@ -68,7 +69,7 @@ function findStory(name: string): Story | undefined {
   const seed = /^people-(\d+)$/.exec(name)?.[1];
   return seed
     ? generateStory(Number(seed))
-    : [...STORIES, ...JOB_STORIES, ...CHANGE_STORIES].find(
+    : [...STORIES, ...JOB_STORIES, ...REPAIR_STORIES, ...CHANGE_STORIES].find(
         story => story.name === name,
       );
 }
@@ -80,6 +81,7 @@ async function plan() {
     : [
         ...STORIES,
         ...JOB_STORIES,
+        ...REPAIR_STORIES,
         ...DEFAULT_SEEDS.map(generateStory),
         ...CHANGE_STORIES,
       ];

@@ -21,6 +21,8 @@ export interface Story {
   hasRetry?: boolean;
   /** The connection becomes read-only, and writable again. Here too, the checker sees notifications. */
   hasReadOnlyTime?: boolean;
+  /** An operator repeats the team's runs, and Argo keeps their pods. The first slow step takes one turn. */
+  hasOperators?: boolean;
   /** Backstage launches the runs in that namespace, and Argo keeps their pods. */
   job?: {
     /** A `beforeStart` rule matches them. */
