@@ -215,7 +215,9 @@ export async function observe(
     lostReason: external?.lostReason,
     isRepair:
       isFollowed &&
-      stops.periods.length > 0 &&
+      stops.periods.some(
+        ({ releasedAt }) => !releasedAt || releasedAt > run.createdAt,
+      ) &&
       (await wasStartedByOperator(ports.repairs, {
         ...seals.scope,
         ...found,

@@ -18,9 +18,19 @@ export async function wasStartedByOperator(
   }: { clusterUid: string; attempt: number; workflow?: Workflow },
 ): Promise<boolean> {
   if (!workflow) return false;
-  const { startedAt } = workflow.status ?? {};
+  const { startedAt, conditions } = workflow.status ?? {};
+  // A retry leaves this condition. If its workload had left the cluster, the new one counts from 1 again.
+  const isRetry =
+    Array.isArray(conditions) &&
+    conditions.some(
+      each => each?.type === 'Completed' && each.status === 'False',
+    );
+  const current = {
+    attempt: isRetry ? Math.max(attempt, 2) : attempt,
+    startedAt,
+  };
   return repairs.list({ ...workflow.metadata, clusterUid }).then(
-    all => findAttemptRepair(all, { attempt, startedAt }) !== undefined,
+    all => findAttemptRepair(all, current) !== undefined,
     () => mayHaveRepair(workflow),
   );
 }

@@ -51,7 +51,8 @@ export async function findRemainingWork(
   for (const live of listCoveredWorkloads(options, stop))
     if (
       !isExternalRun(live) ||
-      (await wasStartedByOperator(options.repairs, live))
+      (live.connection?.operators &&
+        (await wasStartedByOperator(options.repairs, live)))
     )
       workloads.push(live);
   const { pods, unreadableNamespaces } = await findUnfinishedPods(

@@ -76,7 +76,7 @@ export interface ObservedWorkload {
   lostReason?: string;
   /** Who began this attempt of an external run with a retry in Argo. */
   retriedBy?: AgentWorkloadStatus['retriedBy'];
-  /** True if an operator began this attempt of an external run. Only set if there have been emergency stops. */
+  /** True if an operator began this attempt of an external run. Only set if an emergency stop may have caught it. */
   isRepair?: boolean;
   /** Who is removing the environment. */
   removedBy?: string;

@@ -270,10 +270,11 @@ describe('Run now', () => {
     const { putCron, runNow, listWorkflows } = await setUp(settings);
     putCron({ workflowSpec });
     const { status, body } = await runNow();
-    expect([status, body.error?.message, listWorkflows().length]).toEqual(
-      refusal
-        ? [409, expect.stringContaining(refusal), 0]
-        : [200, undefined, 1],
+    expect([status, listWorkflows().length]).toEqual(
+      refusal ? [409, 0] : [200, 1],
+    );
+    expect((body.error ?? body).message).toContain(
+      refusal ?? 'starts in a moment',
     );
   });
 
