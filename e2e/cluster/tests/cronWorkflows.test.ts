@@ -151,7 +151,7 @@ it('tells the owner of each CronWorkflow that has stopped working', async () => 
     '--type=merge',
     `--patch=${patch}`,
   ]);
-  const expected = {
+  const expected: Record<string, [state: string, text: string]> = {
     forbids: ['Overdue', 'skipped at least two scheduled times'],
     replaces: ['Failing', 'Two runs in a row were'],
     'never-valid': [
