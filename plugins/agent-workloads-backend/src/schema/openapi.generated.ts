@@ -14324,7 +14324,7 @@ export const spec = {
       },
       "JobState": {
         "type": "string",
-        "description": "Whether a job works. Its owner is notified of the first four.\n- `CannotStart`: its definition or Argo prevents its runs.\n- `Overdue`: scheduled times have passed without a run.\n- `Stuck`: a run takes far longer than usual.\n- `Failing`: its last run failed, or has been blocked for 15 minutes.\n- `Suspended`: somebody paused it.\n- `Stopped`: its `stopStrategy` has applied.\n- `NotChecked`: the backend can't tell, or doesn't record its runs.\n- `NoResult`: it has no known run, or its last run didn't succeed but counts as no failure, such as one that was rejected.\n- `Healthy`: its last run succeeded, and none of the above applies.\n",
+        "description": "Whether a job works. Its owner is notified of the first four.\n- `CannotStart`: its definition or Argo prevents its runs.\n- `Overdue`: scheduled times have passed without a run.\n- `Stuck`: a run takes far longer than usual.\n- `Failing`: its last run failed, or has been blocked for 15 minutes. A template also stays failing for a day after a failure, unless a run that a person started succeeds.\n- `Suspended`: somebody paused it.\n- `Stopped`: its `stopStrategy` has applied.\n- `NotChecked`: the backend can't tell, or doesn't record its runs.\n- `NoResult`: it has no known run, or its last run didn't succeed but counts as no failure, such as one that was rejected.\n- `Healthy`: its last run succeeded, and none of the above applies.\n",
         "enum": [
           "CannotStart",
           "Overdue",

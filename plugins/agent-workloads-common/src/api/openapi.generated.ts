@@ -5066,7 +5066,7 @@ export interface components {
          *     - `CannotStart`: its definition or Argo prevents its runs.
          *     - `Overdue`: scheduled times have passed without a run.
          *     - `Stuck`: a run takes far longer than usual.
-         *     - `Failing`: its last run failed, or has been blocked for 15 minutes.
+         *     - `Failing`: its last run failed, or has been blocked for 15 minutes. A template also stays failing for a day after a failure, unless a run that a person started succeeds.
          *     - `Suspended`: somebody paused it.
          *     - `Stopped`: its `stopStrategy` has applied.
          *     - `NotChecked`: the backend can't tell, or doesn't record its runs.

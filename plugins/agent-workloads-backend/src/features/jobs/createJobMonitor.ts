@@ -18,6 +18,7 @@ export function createJobMonitor(
   const { clock, jobs, logger } = services;
   let check = new JobCheck(services, store);
   let isFailing = false;
+  let nextCheck = clock.now();
   const after = (ms: number) => new Date(clock.now().getTime() + ms);
   // Logs once per outage, not every minute.
   const onError = (_key: string, error: unknown) => {
@@ -46,7 +47,9 @@ export function createJobMonitor(
           () => (isFailing = false),
           error => signal.aborted || onError(key, error),
         );
-        return { requeueAt: after(MINUTE_MS) };
+        // A check in between must not put off the regular one.
+        if (nextCheck <= clock.now()) nextCheck = after(MINUTE_MS);
+        return { requeueAt: nextCheck };
       },
     },
     enqueue => {

@@ -287,7 +287,7 @@ describe('failures', () => {
   });
 
   it("doesn't let a later event replace the notification of earlier ones", async () => {
-    const { putRun, pass, listSent } = await setUpJobs();
+    const { putRun, pass, listSent, getJob } = await setUpJobs();
     for (const [index, phase] of [
       'Failed',
       'Succeeded',
@@ -298,11 +298,14 @@ describe('failures', () => {
       putRun(`tenant-${index}`, { phase, isEvent: true });
       await pass();
     }
-    await pass(HOUR, DAY);
+    await pass(HOUR);
+    expect((await getJob('Template')).state).toBe('Failing');
+    await pass(DAY);
+    expect((await getJob('Template')).state).toBe('Healthy');
     expect(listSent()).toEqual([
       expect.stringMatching(/^Failing: backup in demo/),
       expect.stringMatching(
-        /^Failed runs: backup in demo. 2 runs failed since the last notification/,
+        /^Failing: backup in demo. 2 runs failed since the last notification/,
       ),
     ]);
   });

@@ -34,11 +34,13 @@ export async function trackRunEnd(
     };
   else if (state === 'Completed') {
     const ms = computeWorkMs({ startedAt, steps: run.nodes }, new Date(at));
+    const isByPerson = Boolean(run.requester || run.authors || run.attempt > 1);
     outcome = {
       outcome: 'success',
       at,
       startedAt,
       seconds: Math.round(ms / 1000),
+      isByPerson,
     };
   }
   await recordForJob(context, run, outcome);

@@ -5,6 +5,8 @@ const KEPT_RUNS = 30;
 /** How a job's runs have ended. Its times have the API server's format, so they compare as text. */
 export interface JobResults {
   succeededAt?: string;
+  /** When a run last succeeded that a person started or retried. */
+  repairedAt?: string;
   /** The longest of its last successes, without and with their waits, and how many those are. */
   longest?: { seconds: number; elapsedSeconds: number; of: number };
   failure?: JobFailure;
@@ -44,7 +46,13 @@ export type RecentRuns = Partial<
 >;
 
 export type RunOutcome =
-  | { outcome: 'success'; at: string; startedAt: string; seconds: number }
+  | {
+      outcome: 'success';
+      at: string;
+      startedAt: string;
+      seconds: number;
+      isByPerson?: boolean;
+    }
   | ({ outcome: 'failure'; reportedTo?: string } & JobFailure)
   | { outcome: 'other'; at: string };
 
@@ -82,6 +90,7 @@ export function addRunEnd(
     // The late success of an older run says nothing about a newer one's failure.
     if (!isFailing(results) || startedAt >= (results.failure?.startedAt ?? ''))
       results.succeededAt = later(results.succeededAt, at);
+    if (end.isByPerson) results.repairedAt = later(results.repairedAt, at);
     results.longest = {
       seconds: Math.max(...successes.map(each => each.seconds ?? 0)),
       elapsedSeconds: Math.max(

@@ -91,7 +91,10 @@ function describeJob(cluster: Cluster, job: CheckedJob, notice: Notice): Text {
     title: `${TITLES[health.state] ?? 'Failed runs'}: ${formatName(job)}`,
     description: joinSentences([
       problem,
-      counted && `${counted} failed since the last notification`,
+      counted &&
+        `${counted} failed${
+          notice.news === 'problem' ? '' : ' since the last notification'
+        }`,
       (isAboutFailures || count > 0) &&
         (counted || problem ? `The last failure: ${reason}` : reason),
       isAboutFailures &&

@@ -5,10 +5,9 @@ import {
   type Job,
   type JobHealth,
 } from '../../../core/domain/job/Job';
-import { MINUTE_MS } from '../../../core/domain/time';
 
 /** GitOps may apply a template a moment after its CronWorkflow, and a controller needs a moment after a restart. */
-const SETTLE_MS = MINUTE_MS;
+const SETTLE_MS = 50_000;
 
 export interface OwnedJob extends Job {
   /** Who hears of its problems. */
