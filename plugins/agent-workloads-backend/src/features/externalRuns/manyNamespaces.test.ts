@@ -257,14 +257,17 @@ it.each([
     const putCron = ({ namespaceUid: uid = 'old' }: Partial<Connection>) => {
       const cron = aCronWorkflow({ name: 'backup', namespace: 'jobs-a' });
       const creationTimestamp = toKubeTimestamp(clock.now());
-      store.put({
-        ...cron,
-        metadata: {
-          ...cron.metadata,
-          uid,
-          ...(uid === 'new' && { creationTimestamp }),
+      store.cronWorkflows.receive(
+        {
+          ...cron,
+          metadata: {
+            ...cron.metadata,
+            uid,
+            ...(uid === 'new' && { creationTimestamp }),
+          },
         },
-      });
+        false,
+      );
     };
     await connect(['jobs-a'], { namespaceUid: 'old' });
     putCron({});
