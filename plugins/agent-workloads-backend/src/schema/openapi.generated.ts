@@ -6019,7 +6019,7 @@ export const spec = {
           "Emergency stops"
         ],
         "summary": "Create an emergency stop",
-        "description": "Terminates the runs of one pipeline, one environment or all environments. Runs that only wait at a gate without a `duration` keep waiting. Once the call returns, Backstage starts and approves nothing in that scope until the stop is released. Workflows started directly in Argo are neither blocked nor terminated. If the scope is already stopped, returns the existing stop.",
+        "description": "Terminates the runs of one pipeline, one environment or all environments. Runs that only wait at a gate without a `duration` keep waiting. Once the call returns, Backstage starts and approves nothing in that scope until the stop is released. Workflows started directly in Argo are neither blocked nor terminated, unlike those that an operator starts through this API. If the scope is already stopped, returns the existing stop.",
         "requestBody": {
           "required": true,
           "content": {
@@ -8351,6 +8351,10 @@ export const spec = {
               "instanceID": {
                 "type": "string",
                 "description": "The instance ID of the Workflow's Argo controller, which the Argo CLI needs. Only set for a single workload that has ended, while its namespace is connected."
+              },
+              "activeRun": {
+                "type": "string",
+                "description": "The name of the active workload beside which its CronWorkflow's `Forbid` or `Replace` allows no run. Only set with `hasOperators`."
               },
               "hasOperators": {
                 "type": "boolean",
@@ -14704,6 +14708,10 @@ export const spec = {
               "run": {
                 "type": "string",
                 "description": "Why the caller can't run it now. Absent if they can, although an emergency stop still refuses that."
+              },
+              "activeRun": {
+                "type": "string",
+                "description": "The name of the active workload beside which its `Forbid` or `Replace` allows no run."
               }
             }
           }

@@ -1856,7 +1856,7 @@ export interface paths {
         put?: never;
         /**
          * Create an emergency stop
-         * @description Terminates the runs of one pipeline, one environment or all environments. Runs that only wait at a gate without a `duration` keep waiting. Once the call returns, Backstage starts and approves nothing in that scope until the stop is released. Workflows started directly in Argo are neither blocked nor terminated. If the scope is already stopped, returns the existing stop.
+         * @description Terminates the runs of one pipeline, one environment or all environments. Runs that only wait at a gate without a `duration` keep waiting. Once the call returns, Backstage starts and approves nothing in that scope until the stop is released. Workflows started directly in Argo are neither blocked nor terminated, unlike those that an operator starts through this API. If the scope is already stopped, returns the existing stop.
          */
         post: operations["createEmergencyStop"];
         delete?: never;
@@ -2739,6 +2739,8 @@ export interface components {
                 workflowName: string;
                 /** @description The instance ID of the Workflow's Argo controller, which the Argo CLI needs. Only set for a single workload that has ended, while its namespace is connected. */
                 instanceID?: string;
+                /** @description The name of the active workload beside which its CronWorkflow's `Forbid` or `Replace` allows no run. Only set with `hasOperators`. */
+                activeRun?: string;
                 /** @description True if the run has ended, and its namespace has `operators`. `controls` then says whether the caller can repeat it. Only set for a single workload. */
                 hasOperators?: boolean;
                 /** @description Present if an operator started this attempt from Backstage. Only set for a single workload. */
@@ -5232,6 +5234,8 @@ export interface components {
             refusals?: {
                 /** @description Why the caller can't run it now. Absent if they can, although an emergency stop still refuses that. */
                 run?: string;
+                /** @description The name of the active workload beside which its `Forbid` or `Replace` allows no run. */
+                activeRun?: string;
             };
         };
         /** @description When a schedule launches workloads. The fields are those of the resource AgentWorkloadSchedule. */

@@ -1,3 +1,4 @@
+import { Link } from '@backstage/core-components';
 import Typography from '@material-ui/core/Typography';
 import {
   type AttemptView,
@@ -9,6 +10,7 @@ import { CommandSnippet } from '../shared/components/CommandSnippet';
 import { RefText } from '../shared/components/RefText';
 import { Section } from '../shared/components/Section';
 import { formatArgoCommand } from '../shared/format/formatArgoCommand';
+import { useLinks } from '../shared/hooks/useLinks';
 import { type Text, useText } from '../shared/hooks/useText';
 import { useAttempt } from '../shared/hooks/useWorkload';
 import { getShownState } from '../shared/theme/tone';
@@ -26,19 +28,20 @@ export const RunAgainSection = (
   const { workload, attempt, isInDialog } = props;
   const { cluster, namespace, external, controls } = workload;
   const t = useText();
+  const links = useLinks();
   const view = useAttempt(workload, attempt).data;
   const copy = useCopyLink(workload, attempt);
   if (!external || !view || !isFinalPhase(view.phase)) return null;
-  const { workflowName, workflowDeleted, instanceID } = external;
+  const { workflowName, workflowDeleted, instanceID, activeRun } = external;
   const hasFailed = hasFailedByItself(workload, view);
   const refusals =
     isRepairable(workload) && attempt === workload.attempt && !workflowDeleted
       ? controls?.refusals
       : undefined;
-  // With operators, Run again comes first, then the launch form, and Argo last.
-  const needsAlternative = !refusals || refusals.runAgain;
+  // With operators, Run again comes first, then the launch form, and Argo last. Those two would ignore an active run.
+  const needsAlternative = !refusals || (refusals.runAgain && !activeRun);
   const suggestsArgo = refusals
-    ? refusals.runAgain && copy.refusal
+    ? needsAlternative && copy.refusal
     : !workflowDeleted;
   const suggestsRetry =
     hasFailed &&
@@ -68,12 +71,20 @@ export const RunAgainSection = (
           <RefText text={text} />
         </Typography>
       ))}
-      {refusals?.runAgain && copy.link && (
+      {refusals && needsAlternative && copy.link && (
         <div>
           <ButtonLink to={copy.link} variant="outlined" color="primary">
             {t('control.copy')}
           </ButtonLink>
         </div>
+      )}
+      {activeRun && (
+        <Link
+          to={links.workload({ cluster, namespace, name: activeRun })}
+          underline="always"
+        >
+          {t('control.outside.active')}
+        </Link>
       )}
       {commands.map(({ verb, command }) => (
         <div key={verb}>

@@ -17,9 +17,9 @@ export const controlMessages = {
     retry:
       'Continues from the failed steps as a new attempt, with you as the requester. Steps that succeeded don’t run again.',
     retryOutside:
-      'Continues from the failed steps as a new attempt. Steps that succeeded don’t run again.',
+      'Continues from the failed steps as a new attempt. Steps that succeeded don’t run again. If it reaches a gate, you can’t approve it.',
     resubmit:
-      'Creates a new run with the same values. It starts from the beginning.',
+      'Creates a new run with the same values. It starts from the beginning. If it reaches a gate, you can’t approve it.',
     runAgain:
       'Starts a new attempt with you as the requester. It reuses what failed attempts stored, and needs approval again.',
     changeAgain:
@@ -47,6 +47,7 @@ export const controlMessages = {
       'To use the CronWorkflow’s current steps, select Run now on the page of {{name}}.',
   },
   outside: {
+    active: 'Open the active run',
     noRetry: 'You can’t retry this run here. {{reason}}.',
     noRunAgain: 'You can’t run it again here. {{reason}}.',
     neither: 'You can’t retry this run or run it again here. {{reason}}.',

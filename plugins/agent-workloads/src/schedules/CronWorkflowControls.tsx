@@ -63,12 +63,9 @@ export function RunNowButton({ cron }: Props) {
 /** Why Run now is disabled, with the launch form or Argo's command instead. */
 export function RunNowRefusal({ cron, reason }: Props & { reason: string }) {
   const t = useText();
-  const links = useLinks();
-  const pipeline = useFindPipeline([cron])(cron);
-  const isListed = pipeline?.problems.length === 0;
+  const link = useAlternative(cron);
   const command =
-    !isListed &&
-    formatArgoCommand('submit --from', `cronwf/${cron.name}`, cron);
+    !link && formatArgoCommand('submit --from', `cronwf/${cron.name}`, cron);
   return (
     <div style={{ marginBottom: 16, overflowWrap: 'anywhere' }}>
       <Muted id={REFUSAL_ID}>
@@ -76,14 +73,37 @@ export function RunNowRefusal({ cron, reason }: Props & { reason: string }) {
         {command && t('schedule.cron.one.submit', { cluster: cron.cluster })}
       </Muted>
       {command && <CommandSnippet commands={[command]} />}
-      {isListed && (
-        <Link
-          to={links.launch({ pipeline: toPipelineKey(pipeline) })}
-          underline="always"
-        >
-          {t('schedule.cron.one.launch')}
+      {link && (
+        <Link to={link.to} underline="always">
+          {link.text}
         </Link>
       )}
     </div>
   );
+}
+
+/** A launch and Argo's command would both run beside an active run, so then it only leads to that run. */
+function useAlternative(
+  cron: CronWorkflowView,
+): { to: string; text: string } | undefined {
+  const t = useText();
+  const links = useLinks();
+  const pipeline = useFindPipeline([cron])(cron);
+  const { cluster, namespace, refusals, lastRuns } = cron;
+  const [last] = lastRuns;
+  if (refusals?.activeRun)
+    return {
+      to: links.workload({ cluster, namespace, name: refusals.activeRun }),
+      text: t('control.outside.active'),
+    };
+  if (pipeline?.problems.length !== 0) return undefined;
+  return last
+    ? {
+        to: links.launchAgain({ ...cron, ...last }),
+        text: t('schedule.cron.one.copy'),
+      }
+    : {
+        to: links.launch({ pipeline: toPipelineKey(pipeline) }),
+        text: t('schedule.cron.one.launch'),
+      };
 }

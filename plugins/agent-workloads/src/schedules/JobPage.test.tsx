@@ -66,10 +66,10 @@ describe('JobPage', () => {
     const pipelines = [aPipeline({ namespace: 'infra', name: 'invoices' })];
     const { container } = await renderPages(INVOICES, { ...JOBS, pipelines });
     expect(
-      await screen.findByRole('link', { name: /^Launch its template/ }),
+      await screen.findByRole('link', { name: /^Launch a copy/ }),
     ).toHaveAttribute(
       'href',
-      expect.stringMatching(/launch\?pipeline=.*invoices$/),
+      expect.stringMatching(/launch\?pipeline=.*invoices&like=/),
     );
     expect(container).not.toHaveTextContent('argo submit');
   });

@@ -88,7 +88,8 @@ export const scheduleMessages = {
       resume: 'To resume it in the cluster {{cluster}}:',
       submit:
         'To start a run with Argo, run this against the cluster {{cluster}}:',
-      launch: 'Launch its template instead',
+      launch: 'Launch its template instead, and enter this job’s values',
+      copy: 'Launch a copy of its last run instead',
       goneText:
         'It may have been deleted, or you may lack permission. A CronWorkflow also needs showAllRuns in its namespace’s connection. The job’s recorded runs are below.',
       Suspended: 'It’s suspended. Argo starts no runs until it’s resumed.',
@@ -189,7 +190,7 @@ export const scheduleMessages = {
   effect: {
     run: 'Launches the workload once, in addition to its scheduled runs. You become the requester.',
     runCronWorkflow:
-      'Starts one run with the CronWorkflow’s current steps and values, in addition to its scheduled runs.',
+      'Starts one run with the CronWorkflow’s current steps and values, whatever its schedule says. If it reaches a gate, you can’t approve it.',
     edit: 'You become the requester of future runs.',
     suspend:
       'Nothing is launched until the schedule is resumed. Active runs continue.',

@@ -6,6 +6,8 @@ export interface WorkflowKey {
   clusterUid: string;
   namespace: string;
   name: string;
+  /** Leaves out the retries of an earlier Workflow with this name. */
+  creationTimestamp?: string;
 }
 
 interface Row {
@@ -52,7 +54,11 @@ export class RepairStore {
         repair: JSON.stringify(repair),
       })
       .onConflict(['cluster_uid', 'namespace', 'workflow_name', 'retried_at'])
-      .merge(isWritten ? ['is_written', 'repair'] : ['requested_at']);
+      .merge(
+        isWritten
+          ? ['is_written', 'repair', 'cron_workflow']
+          : ['requested_at', 'cron_workflow'],
+      );
   }
 
   async list(
@@ -61,19 +67,23 @@ export class RepairStore {
     const rows = await this.#db<Row>(TABLE)
       .where(toColumns(key))
       .orderBy('retried_at');
-    return rows.map(row => ({
+    const { creationTimestamp = '' } = key;
+    const own = rows.filter(
+      row => !row.retried_at || row.retried_at >= creationTimestamp,
+    );
+    return own.map(row => ({
       ...JSON.parse(row.repair),
       isWritten: Boolean(row.is_written),
     }));
   }
 
-  /** The name of another Workflow of this CronWorkflow that somebody has asked for since this time. */
-  async findOtherRequest(
+  /** The other Workflows of this CronWorkflow that somebody has asked for since this time. */
+  async listOtherRequests(
     { clusterUid, namespace, name }: WorkflowKey,
     cronWorkflow: string,
     since: Date,
-  ): Promise<string | undefined> {
-    const row = await this.#db<Row>(TABLE)
+  ): Promise<Array<{ name: string; isWritten: boolean }>> {
+    return this.#db<Row>(TABLE)
       .where({
         cluster_uid: clusterUid,
         namespace,
@@ -81,8 +91,7 @@ export class RepairStore {
       })
       .whereNot({ workflow_name: name })
       .where('requested_at', '>', since.toISOString())
-      .first();
-    return row?.workflow_name;
+      .select({ name: 'workflow_name', isWritten: 'is_written' });
   }
 
   async prune(before: Date): Promise<void> {

@@ -48,6 +48,12 @@ export interface SchedulePlan {
   remove: AgentWorkload[];
 }
 
+const validateTiming = memoize(
+  (schedule: string, timeZone?: string) =>
+    validateCronExpression(schedule) ??
+    (timeZone === undefined ? undefined : validateTimeZone(timeZone)),
+);
+
 /** Says why a schedule can never launch anything. Undefined if it can. */
 export function findTimingProblem({
   schedule,
@@ -58,12 +64,6 @@ export function findTimingProblem({
 }): string | undefined {
   return validateTiming(schedule, timeZone);
 }
-
-const validateTiming = memoize(
-  (schedule: string, timeZone?: string) =>
-    validateCronExpression(schedule) ??
-    (timeZone === undefined ? undefined : validateTimeZone(timeZone)),
-);
 
 /** Plans what a schedule does now. The cost does not depend on how many scheduled times have passed. */
 export function planSchedule(facts: ScheduleSnapshot): SchedulePlan {

@@ -5,6 +5,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError } from '@backstage/errors';
 import type { Workflow } from '../../domain/argo/types';
+import { wasRetried } from '../../domain/workload/externalRun';
 import { INSTANCE_ID_LABEL } from '../../domain/workload/launch/buildWorkflow';
 import { buildResubmittedWorkflow } from '../../domain/workload/repairs/buildNewWorkflow';
 import {
@@ -16,6 +17,7 @@ import type { CoreServices } from '../../wiring/createCoreServices';
 import { CONTROL_PERMISSIONS } from './buildRunControls';
 import type { CallerWith } from './CallerResolver';
 import {
+  findActiveWorkload,
   findOperatorDenial,
   findRepairRefusal,
   type RepairRequest,
@@ -24,6 +26,8 @@ import type { WorkloadSnapshot } from './WorkloadSnapshot';
 
 type OutsideRun = Pick<WorkloadSnapshot, 'resource' | 'status'>;
 
+export const GATE_HAS_OPENED =
+  "A gate of this run has opened, and a retry wouldn't ask its approvers again. Run it again instead";
 const IS_ARCHIVED = 'The workload is only in the archive';
 
 /** Adds who started an outside run from Backstage, and what the caller can do once it has ended. */
@@ -79,7 +83,11 @@ export async function describeOutsideRun(
     detail.controls ?? {};
   return {
     ...shown,
-    external: { ...shown.external, hasOperators: true },
+    external: {
+      ...shown.external,
+      hasOperators: true,
+      activeRun: workflow && findActiveWorkload(store, workflow),
+    },
     controls: {
       specDigest: '',
       specChanges: {},
@@ -128,6 +136,10 @@ export function findRerunRefusal(
     return refuse(`This run is from before its namespace belonged to ${owner}`);
   if (!workflow || workflow.metadata.deletionTimestamp)
     return refuse("The run's Workflow has been deleted");
+  if (wasRetried(workflow, status))
+    return refuse(
+      `Its Workflow ${workflow.metadata.name} has been retried since. Search for that name to find the newer attempt`,
+    );
   // Anybody can write a workload that refers to a launched run's Workflow.
   if (workflow.metadata.labels?.[LABELS.workloadUid] !== undefined)
     return refuse(
@@ -139,6 +151,3 @@ export function findRerunRefusal(
     ? refuse(GATE_HAS_OPENED)
     : findRepairRefusal(request, workflow);
 }
-
-export const GATE_HAS_OPENED =
-  "A gate of this run has opened, and a retry wouldn't ask its approvers again. Run it again instead";

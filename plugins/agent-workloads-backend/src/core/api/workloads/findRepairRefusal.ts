@@ -11,6 +11,7 @@ import {
 } from '../../domain/pipeline/connected/launchers';
 import { readTrigger, TRIGGER_LABELS } from '../../domain/run/triggerLabels';
 import {
+  getExternalWorkloadName,
   listSeriesNames,
   showsRunsOf,
 } from '../../domain/workload/externalRun';
@@ -90,18 +91,35 @@ function findConcurrencyRefusal(
   store: ClusterStore,
   workflow: Workflow,
 ): string | undefined {
-  const { namespace, name } = workflow.metadata;
+  const { namespace } = workflow.metadata;
   if (!readTrigger(workflow.metadata).cronWorkflow) return undefined;
   if (store.resolve(namespace, ['cronWorkflows']).problem)
     return "The backend can't read its CronWorkflow, so it can't tell whether that allows another run. Ask an administrator to check the Setup page";
+  const active = findActiveRun(store, workflow);
+  return (
+    active &&
+    `Its CronWorkflow allows one run at a time, and ${active.metadata.name} is still active. Wait for it, or stop it`
+  );
+}
+
+/** The name of the workload beside which this Workflow may not run. */
+export function findActiveWorkload(
+  store: ClusterStore,
+  workflow: Workflow,
+): string | undefined {
+  const active = findActiveRun(store, workflow);
+  return active && getExternalWorkloadName(active.metadata);
+}
+
+function findActiveRun(
+  store: ClusterStore,
+  workflow: Workflow,
+): Workflow | undefined {
+  const { namespace, name } = workflow.metadata;
   const value = findExclusiveCron(store, workflow);
+  if (!value) return undefined;
   const label = TRIGGER_LABELS.cronWorkflow;
-  const active =
-    value &&
-    listByLabel(store.externalWorkflows, { namespace, label, value }).find(
-      ({ metadata, status }) => metadata.name !== name && !status?.finishedAt,
-    );
-  return active
-    ? `The CronWorkflow ${value} allows one run at a time, and ${active.metadata.name} is still active. Wait for it, or stop it`
-    : undefined;
+  return listByLabel(store.externalWorkflows, { namespace, label, value }).find(
+    ({ metadata, status }) => metadata.name !== name && !status?.finishedAt,
+  );
 }

@@ -253,6 +253,22 @@ describe('Run now', () => {
       callsDeploy('other'),
       "other doesn't exist",
     ],
+    [
+      'a step creates a Workflow of a template',
+      onlyAda,
+      {
+        entrypoint: 'main',
+        templates: [
+          {
+            name: 'main',
+            resource: {
+              manifest: 'spec: { workflowTemplateRef: { name: deploy } }',
+            },
+          },
+        ],
+      },
+      'may create a Workflow',
+    ],
     ['it calls no restricted template', onlyAda, SPEC, undefined],
     [
       'its spec is malformed',
@@ -283,6 +299,25 @@ describe('Run now', () => {
     putCron({ concurrencyPolicy: 'Forbid' });
     await Promise.all([runNow('grace'), runNow('linus')]);
     expect(listWorkflows().length).toBeLessThan(2);
+  });
+
+  it('is kept out under Forbid neither by a run that has ended nor by a refused request', async () => {
+    const { putCron, runNow, listWorkflows, store, now, call } = await setUp();
+    putCron({ concurrencyPolicy: 'Forbid' });
+    const { body } = await runNow().expect(200);
+    expect((await call('linus', 'get', CRON)).body.refusals.activeRun).toBe(
+      body.workload,
+    );
+    const release = store.externalWorkflows.hold();
+    const [first] = listWorkflows();
+    store.externalWorkflows.receive(first as Workflow, true);
+    await runNow('linus').expect(409);
+    release();
+    store.put({
+      ...first,
+      status: { phase: 'Failed', finishedAt: now() },
+    } as Workflow);
+    await runNow('linus', 'second-key').expect(200);
   });
 });
 
@@ -400,6 +435,7 @@ describe('Retry', () => {
       attempt: 2,
       external: { repair: { operation: 'Retry', by: 'user:default/grace' } },
     });
+    await call('grace', 'post', `${path}/run-again`).send(AGAIN).expect(409);
     expect((await get(`${path}?attempt=1`)).external).not.toHaveProperty(
       'repair',
     );

@@ -7,6 +7,7 @@ import { ConflictError } from '@backstage/errors';
 import type { ReadContext } from '../../../core/api/artifacts/readArtifacts';
 import { findRerunRefusal } from '../../../core/api/workloads/describeOutsideRun';
 import type { Workflow } from '../../../core/domain/argo/types';
+import { listQuorumApprovers } from '../../../core/domain/gate/requirements';
 import { buildResubmittedWorkflow } from '../../../core/domain/workload/repairs/buildNewWorkflow';
 import { findNewerRuns, inheritFromRun, type OutsideRun } from './OutsideRun';
 import {
@@ -21,8 +22,18 @@ export async function previewResubmission(
 ): Promise<RunAgainPreview> {
   const failed = await run.readWorkflow();
   if (!failed) return { approverProblems: [] };
+  const inherited = await inheritFromRun(context, run, failed);
+  const authors = [run.by, ...inherited.authors];
+  // Only the gates that the failed run has reached have known terms.
+  const checks = await context.approverValidator.check(
+    (run.status.gates ?? []).map(({ terms }) => ({
+      ...terms,
+      approvers: listQuorumApprovers(terms),
+      authors,
+    })),
+  );
   return {
-    approverProblems: [],
+    approverProblems: [...new Set(checks.flatMap(({ problems }) => problems))],
     steps: describeSteps(failed),
     ...(await findNewerRuns(context, run, failed)),
   };
@@ -51,7 +62,7 @@ export async function resubmitRun(
   if (earlier) return earlier;
   const refusal = findRerunRefusal(run, run, failed, 'RunAgain');
   if (refusal || !failed || !workflow) throw refusal;
-  if (attempt !== record.attempt || !failed.status?.finishedAt)
+  if (attempt !== record.attempt)
     throw new ConflictError(
       'The run has been retried since you loaded it. Reload the page',
     );

@@ -1,6 +1,7 @@
 import {
   agentWorkloadCreatePermission,
   agentWorkloadReadPermission,
+  type CronWorkflowView,
   type RequestResult,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError, NotFoundError } from '@backstage/errors';
@@ -9,6 +10,7 @@ import {
   type WorkloadRef,
 } from '../../../core/api/permissions/resource';
 import {
+  findActiveWorkload,
   findRepairRefusal,
   type RepairRequest,
 } from '../../../core/api/workloads/findRepairRefusal';
@@ -76,10 +78,15 @@ export async function findRunNowRefusals(
   context: CallContext,
   ref: WorkloadRef,
   cron: CronWorkflow,
-): Promise<{ run?: string } | undefined> {
+): Promise<CronWorkflowView['refusals']> {
   const request = await resolveRequest(context, ref, { fresh: false });
   const workflow = buildSubmittedWorkflow(cron, context.clock.now());
-  return request && { run: findRepairRefusal(request, workflow)?.message };
+  return (
+    request && {
+      run: findRepairRefusal(request, workflow)?.message,
+      activeRun: findActiveWorkload(request.store, workflow),
+    }
+  );
 }
 
 async function resolveRequest(

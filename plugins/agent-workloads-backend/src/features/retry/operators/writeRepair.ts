@@ -16,6 +16,7 @@ import { getExternalWorkloadName } from '../../../core/domain/workload/externalR
 import type { Repair } from '../../../core/domain/workload/repairs/Repair';
 import type { StopTarget } from '../../../core/domain/workload/storedStops';
 import { hasErrorName } from '../../../core/runtime/hasErrorName';
+import type { WorkflowKey } from '../../../core/storage/RepairStore';
 import type { CallContext } from '../../../core/wiring/createCoreServices';
 import { createExternalWorkload, getPipelineName } from '../../externalRuns';
 
@@ -96,13 +97,20 @@ export async function writeRepair(
     );
   await save(false);
   // Each of two simultaneous requests is stored before it looks for the other.
-  const since = new Date(clock.now().getTime() - CACHE_DELAY_MS);
   const other =
-    cronWorkflow && (await repairs.findOtherRequest(key, cronWorkflow, since));
-  if (other)
+    cronWorkflow &&
+    (await findOtherRequest(context, request, key, cronWorkflow));
+  if (other) {
+    // Otherwise, each refused request would keep out the next.
+    await repairs.save(
+      key,
+      { ...repair, authors },
+      { now: clock.now(), isWritten: false },
+    );
     throw new ConflictError(
       `The CronWorkflow ${cronWorkflow} allows one run at a time, and somebody has just asked for ${other}. Try again in a moment`,
     );
+  }
   await prepare?.();
   const manifest = withUserLabels(workflow, creator, isRetry);
   await assertAdmitted(admit, admission);
@@ -128,6 +136,29 @@ export async function writeRepair(
       : `The run ${key.name} starts in a moment`,
     workload: getExternalWorkloadName(written.metadata),
   };
+}
+
+/** A run that the cache may not have yet, because it is about to be written or just was. */
+async function findOtherRequest(
+  { repairs, clock }: CallContext,
+  { store }: RepairRequest,
+  key: WorkflowKey,
+  cronWorkflow: string,
+): Promise<string | undefined> {
+  const since = new Date(clock.now().getTime() - CACHE_DELAY_MS);
+  for (const { name, isWritten } of await repairs.listOtherRequests(
+    key,
+    cronWorkflow,
+    since,
+  )) {
+    if (!isWritten) return name;
+    const workflow = await store.readWorkflow({
+      namespace: key.namespace,
+      name,
+    });
+    if (workflow && !workflow.status?.finishedAt) return name;
+  }
+  return undefined;
 }
 
 /** Creates a Workflow, unless a simultaneous request with the same name was faster. */

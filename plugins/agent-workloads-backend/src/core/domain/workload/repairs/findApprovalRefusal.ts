@@ -1,6 +1,10 @@
 import { mayCallAnyTemplate } from '../../argo/templates/mayCallAnyTemplate';
 import type { TemplateLookup } from '../../argo/templates/resolveTemplate';
-import type { Workflow, WorkflowTemplate } from '../../argo/types';
+import type {
+  ArgoTemplate,
+  Workflow,
+  WorkflowTemplate,
+} from '../../argo/types';
 import type { Connection } from '../../pipeline/connected/Connection';
 import {
   findLauncherDenial,
@@ -40,11 +44,10 @@ function checkWorkflow(
   user: Launcher,
 ): string | undefined {
   const template = toMergedTemplate(workflow, lookup);
+  const calls = listTemplateCalls(connection, template, lookup);
   const references = [
     workflow.spec.workflowTemplateRef ?? [],
-    ...listTemplateCalls(connection, template, lookup).map(
-      ({ task }) => task.templateRef ?? [],
-    ),
+    ...calls.map(({ task }) => task.templateRef ?? []),
   ].flat();
   const { status } = planStartedWorkflow({
     connection,
@@ -68,6 +71,9 @@ function checkWorkflow(
     } before its start, because ${
       rule.reason
     }. Only a launch can wait for that approval`;
+  const parent = calls.find(({ callee }) => mayStartTemplate(callee));
+  if (parent)
+    return `Its step ${parent.task.name} may create a Workflow from a template, so Backstage can't tell whether that needs an approval`;
   const called = Object.values(status?.storedTemplates ?? {});
   if (mayCallAnyTemplate(template.spec, called)) {
     const denial = connection.templates
@@ -84,6 +90,13 @@ function checkWorkflow(
   return references
     .map(each => findLauncherDenial(connection, toTemplateName(each), user))
     .find(Boolean);
+}
+
+function mayStartTemplate(template: ArgoTemplate | undefined): boolean {
+  const { manifest, manifestFrom } = Object(template?.resource);
+  return (
+    Boolean(manifestFrom) || /templateRef|^\s*\{\{/i.test(String(manifest))
+  );
 }
 
 function toTemplateName(ref: { name: string; clusterScope?: boolean }) {
