@@ -1,4 +1,4 @@
-import { aSchedule } from '../../testUtils';
+import { aSchedule, aTemplate } from '../../testUtils';
 import { setUpJobs as setUpLeader } from './__testUtils__/setUpJobs';
 
 jest.setTimeout(60_000);
@@ -431,6 +431,45 @@ describe('failures', () => {
     await pass(1, 1);
     expect(send).toHaveBeenCalledTimes(3);
   });
+});
+
+it('names a malformed schedule or template, and still checks the other jobs', async () => {
+  const { api, putCron, pass, get } = await setUpJobs({
+    templates: [{ name: '*', parameters: ['*'] }],
+  });
+  const workflowTemplateRef = { name: 'odd' };
+  const spec = {
+    entrypoint: 'main',
+    templates: { main: {} },
+    arguments: { parameters: 5 },
+  };
+  api.store.put({
+    ...aTemplate({ metadata: workflowTemplateRef }),
+    spec,
+  } as never);
+  for (const [name, workload] of Object.entries({
+    a: { orchestration: { workflowTemplateRef } },
+    b: { orchestration: 5, owner: [] },
+    c: {
+      orchestration: { workflowTemplateRef, parameters: 'x' },
+      approval: 1,
+      targetUrls: 2,
+    },
+  }))
+    api.store.schedules.put(
+      aSchedule({
+        metadata: { name },
+        spec: { workloadTemplate: { spec: workload } },
+      } as never),
+    );
+  putCron({});
+  await pass();
+  expect((await get('/jobs')).items).toMatchObject([
+    { name: 'a', state: 'CannotStart' },
+    {},
+    {},
+    {},
+  ]);
 });
 
 it('lists schedules and CronWorkflows together, with the problems first', async () => {

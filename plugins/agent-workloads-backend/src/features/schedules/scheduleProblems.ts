@@ -106,11 +106,16 @@ function findPipelineProblem({
   );
   if (!template)
     return `Its pipeline ${pipeline} does not exist. Edit its workload, and choose another one`;
-  const problem = findParameterProblem(schedule, template, store);
-  return (
-    problem &&
-    `Its values no longer fit the pipeline: ${problem}. Edit its workload`
-  );
+  try {
+    const problem = findParameterProblem(schedule, template, store);
+    return (
+      problem &&
+      `Its values no longer fit the pipeline: ${problem}. Edit its workload`
+    );
+  } catch {
+    // Neither is validated fully, and one schedule must not break the check of all jobs.
+    return `Its workload or its pipeline ${pipeline} is malformed. Check both manifests`;
+  }
 }
 
 /** Ignores launches from before the schedule's last change. */

@@ -37,16 +37,12 @@ export function findStuckRun(
         longest.of
       } successes took ${formatDuration(longest.seconds * 1000)}`
     : '';
+  const waits: Partial<Record<string, string>> = {
+    Queued: `A run has been queued for ${taken}, and none has ended meanwhile`,
+    Unclaimed: `No Argo controller has picked up a run for ${taken}`,
+  };
   const sentences = [
-    {
-      Queued: `A run has been queued for ${taken}, and none has ended meanwhile`,
-      Unclaimed: `No Argo controller has picked up a run for ${taken}`,
-      Running: `A run has taken ${taken}${usual}`,
-    }[
-      first.wait === 'Queued' || first.wait === 'Unclaimed'
-        ? first.wait
-        : 'Running'
-    ],
+    waits[first.wait ?? ''] ?? `A run has taken ${taken}${usual}`,
     first.cause && `The last known cause: ${first.cause}`,
     others.length > 0 && `In all, ${others.length + 1} runs are stuck`,
   ];
