@@ -70,6 +70,7 @@ import {
   type ArtifactGC,
   readArtifactGC,
 } from '../../domain/argo/readArtifactGC';
+import { findReplacedSteps } from './findReplacedSteps';
 import { omitReplacedFiles } from './omitReplacedFiles';
 
 /** The location of a run's files. Computed by the backend, never read from the run. */
@@ -176,12 +177,10 @@ export class AttemptReader {
   ): Promise<AttemptSnapshot | undefined> {
     const key = { clusterUid, workloadUid };
     const record = await this.#history.get({ ...key, attempt });
-    if (!record?.replacedSteps) return record && this.fromRecord(record);
-    // A retry stores its steps before it resets the Workflow, which can fail. Run again may have followed instead.
+    if (!record) return undefined;
     const next = await this.#history.get({ ...key, attempt: attempt + 1 });
-    return next?.workflow && next.workflow.uid !== record.workflow?.uid
-      ? this.fromRecord(record)
-      : buildArchivedAttempt(record, this.#sealer);
+    const replacedSteps = findReplacedSteps(record, next);
+    return buildArchivedAttempt({ ...record, replacedSteps }, this.#sealer);
   }
 }
 

@@ -441,6 +441,31 @@ describe('Retry', () => {
     );
   });
 
+  it("doesn't give an attempt the log of a later one after the team's own argo retry", async () => {
+    const { fail, call, listWorkflows, pass, store, now } = await setUp();
+    const path = await fail();
+    for (const { metadata, status, ...workflow } of listWorkflows()) {
+      const { push, ...nodes } = status?.nodes ?? {};
+      store.put({
+        ...workflow,
+        metadata: { ...metadata, labels: {} },
+        status: {
+          phase: 'Running',
+          startedAt: now(),
+          nodes: {
+            ...nodes,
+            push: { ...push, phase: 'Running', startedAt: now() },
+          },
+        },
+      } as Workflow);
+    }
+    await pass();
+    const readLog = async (step: string) =>
+      (await call('grace', 'get', `${path}/attempts/1/nodes/${step}/log`)).text;
+    expect(await readLog('push')).toContain('The step was retried');
+    expect(await readLog('build')).toContain('is gone');
+  });
+
   it("is terminated by an emergency stop after Argo's next action has replaced the labels", async () => {
     const { fail, call, listWorkflows, pass, store } = await setUp();
     const path = await fail();
