@@ -11,6 +11,8 @@ const DEFAULT_DELETE_DELAY_SECONDS = 5;
 const DEFAULT_GRACE_SECONDS = 30;
 /** Argo starts its timers shortly after it has recorded the run's end. */
 const MARGIN_SECONDS = 3;
+/** The kubelet's message can replace Argo's, although Argo has started its timer. */
+const PAST_DEADLINE = /exceeded its deadline|than the specified deadline/;
 const GRACE_PERIOD = /terminationGracePeriodSeconds\W+(\d{1,9})/g;
 
 /** Why a retry must wait for `podGC`. `replaced` are the pods that it runs again. */
@@ -45,7 +47,7 @@ export function findKillTime(
   replaced: readonly ArgoNode[],
 ): string | undefined {
   const isInterrupted = (node: ArgoNode) =>
-    wasInterrupted(node) || node.message === 'Step exceeded its deadline';
+    wasInterrupted(node) || PAST_DEADLINE.test(node.message ?? '');
   if (!replaced.some(node => node.hostNodeName && isInterrupted(node)))
     return undefined;
   // Only a `podSpecPatch` can set another grace period, and each template can have one.

@@ -448,6 +448,14 @@ describe("Argo's timers for the failed pods", () => {
     [{ ...STOPPED, ...NO_POD }, '', undefined],
     [STOPPED, '', '2027-01-01T12:00:33Z'],
     [{ message: 'Step exceeded its deadline' }, '', '2027-01-01T12:00:33Z'],
+    [
+      {
+        message:
+          'Pod was active on the node longer than the specified deadline',
+      },
+      '',
+      '2027-01-01T12:00:33Z',
+    ],
     [STOPPED, '{"terminationGracePeriodSeconds": 120}', '2027-01-01T12:02:03Z'],
   ])(
     'waits for the SIGKILL after %j with the patch "%s"',
