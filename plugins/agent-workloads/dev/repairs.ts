@@ -7,7 +7,7 @@ import type {
 import { anOutsideRun, NEWER_RUN } from './outsideRun';
 
 export const NEEDS_APPROVAL =
-  'The approval rule production applies before its start, because env is production. Only a launch can wait for that approval';
+  "The approval rule production applies before its start, because env is production. An outside run can't wait for that approval";
 
 export const RUN_AGAIN_PREVIEW: RunAgainPreview = {
   approverProblems: [],

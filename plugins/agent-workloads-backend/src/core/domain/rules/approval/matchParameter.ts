@@ -63,7 +63,9 @@ export function matchParameter(
     return inDoubt(`the value of ${name} can't be read`);
   // Exceptions can also be shown by the values of the steps after the gate alone.
   const needsOwnValue = Array.isArray(condition) || around.length > 0;
-  const missing = inDoubt(`${name} has no value at this gate`);
+  const missing = inDoubt(
+    `${name} has no value${around.length > 0 ? ' at this gate' : ''}`,
+  );
   if (needsOwnValue && !nearest?.trim()) return missing;
 
   const earlier = findMatch(

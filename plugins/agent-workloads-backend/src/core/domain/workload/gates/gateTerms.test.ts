@@ -105,7 +105,7 @@ it.each<[string, Options, true?]>([
     true,
   ],
   ["the value of env can't be read", { env: ['staging', undefined] }, true],
-  ['env has no value at this gate', { env: [] }, true],
+  ['env has no value', { env: [] }, true],
   ['env has no value at this gate', { env: [''] }, true],
   [
     'this gate asks for env',

@@ -70,7 +70,7 @@ function checkWorkflow(
       rule.uncertain ? 'may apply' : 'applies'
     } before its start, because ${
       rule.reason
-    }. Only a launch can wait for that approval`;
+    }. An outside run can't wait for that approval`;
   const parent = calls.find(({ callee }) => mayStartTemplate(callee));
   if (parent)
     return `Its step ${parent.task.name} may create a Workflow from a template, so Backstage can't tell whether that needs an approval`;
