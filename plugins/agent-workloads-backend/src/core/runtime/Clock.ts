@@ -11,7 +11,9 @@ const MAX_DELAY_MS = 2 ** 31 - 1;
 export const systemClock: Clock = {
   now: () => new Date(),
   schedule: (callback, delayMs) => {
-    const timer = setTimeout(callback, Math.min(delayMs, MAX_DELAY_MS));
+    // Node warns of a negative delay.
+    const ms = Math.min(Math.max(delayMs, 0), MAX_DELAY_MS);
+    const timer = setTimeout(callback, ms);
     timer.unref();
     return () => clearTimeout(timer);
   },
