@@ -238,9 +238,22 @@ it('names the role that Retry needs, and then resets a run as argo retry does', 
   expect(result).toEqual(await readResult('twin'));
 
   // The Workflow is still the team's own.
+  await people.petra.until(ref, run => run.attempt === 2 && hasEnded(run));
   await fix('release');
   await team.argo('retry', 'release');
   expect(await readResult('release')).toMatchObject({ phase: 'Succeeded' });
+
+  await people.petra.until(ref, run => run.attempt === 3 && hasEnded(run));
+  const readLog = async (attempt: number, step: string) => {
+    const { nodes } = await client.getAttempt(ref, attempt);
+    const node = nodes.find(({ displayName }) => displayName === step);
+    assert(node);
+    const log = { workload: ref, attempt, nodeId: node.id, container: 'main' };
+    return (await client.downloadLog(log)).text();
+  };
+  expect(await readLog(1, 'push')).toContain('the step was retried');
+  await expect(readLog(2, 'push')).rejects.toThrow("wasn't kept");
+  expect(await readLog(2, 'build')).toBe(await readLog(3, 'build'));
 });
 
 it('refuses a run beside an active one under Forbid', async () => {
