@@ -19,13 +19,11 @@ import {
   TAKEN,
   UNCONFIRMED,
   UNREAD,
+  UNREADABLE,
 } from './fieldProps';
 import { type ChangeOptions, useChanges } from './useChanges';
 import { useDerivedValue } from './useDerivedValue';
 import { type ExistingResource, toTargetKey } from './useExistingResource';
-
-/** With this value the task applies nothing, but it can still open a pull request. */
-const UNREADABLE = 'unreadable';
 
 /** Whether the form was opened to change this, or to try again to create it. Typing a name never starts a change. */
 function isOpenedFor(

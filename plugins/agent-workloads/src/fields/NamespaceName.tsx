@@ -18,6 +18,8 @@ import {
   getTextFieldProps,
   isChange,
   getLinkedValues,
+  NEW,
+  UNREADABLE,
 } from './fieldProps';
 import { useNamespaceCheck } from './useNamespaceCheck';
 import { useReveal } from './Fold';
@@ -94,7 +96,13 @@ export const NamespaceName = (props: FieldProps<string>) => {
 function LiveCheck(props: FieldProps<string> & { name: string }) {
   const { name: namespace } = props;
   const { cluster = '', owner, basis } = getLinkedValues(props);
-  const request = { cluster, namespace, owner, basis };
+  // A name stays taken when the user turns out to be unable to read that environment's settings.
+  const request = {
+    cluster,
+    namespace,
+    owner,
+    basis: basis === UNREADABLE ? NEW : basis,
+  };
   const t = useText();
   const links = useLinks();
   const { state, detail = '' } = useNamespaceCheck(request) ?? {};

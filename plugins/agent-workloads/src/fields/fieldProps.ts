@@ -60,6 +60,9 @@ export const TAKEN = 'taken';
 /** A change that is still loading. It looks like a version, because the schemas of released templates allow no new word. */
 export const LOADING = 'ffffffff';
 
+/** With this value the task applies nothing, but it can still open a pull request. */
+export const UNREADABLE = 'unreadable';
+
 /** The value of `AgentWorkloadChanges` for something that does not exist yet. */
 export const NEW = 'new';
 
