@@ -1,21 +1,28 @@
 'use strict';
 /**
- * Compares today's interfaces with those of each released version, and names what breaks a program. Without a released
- * commit it says so and passes. See CONTRIBUTING.md#keep-releases-compatible.
+ * Compares today's interfaces with what the user docs of the baseline release show, and names what breaks a program.
+ * Without that commit it says so and passes. See CONTRIBUTING.md#keep-releases-compatible.
  */
 const fs = require('node:fs');
 const { inRoot } = require('../lib/settings');
 const { findInCode } = require('./code');
-const { compare, listFacts, review } = require('./compare');
+const { RELEASE_NOTES, compare, listFacts, review } = require('./compare');
+const { readDocs } = require('./docs');
 const { EXCEPTIONS } = require('./exceptions');
 const { findInterfaces } = require('./interfaces');
-const { RELEASES, readFiles, unpack, whyMissing } = require('./versions');
+const { BASELINE, readFiles, unpack, whyMissing } = require('./versions');
 
-const read = async (folder, isRelease) =>
-  listFacts([
-    ...findInterfaces(readFiles(folder), isRelease),
-    ...(await findInCode(folder)),
-  ]);
+async function read(folder, isRelease) {
+  const files = readFiles(folder);
+  const docs = isRelease ? readDocs(files) : undefined;
+  return {
+    notes: files.get(RELEASE_NOTES),
+    facts: listFacts(
+      [...findInterfaces(files, docs), ...(await findInCode(folder))],
+      docs,
+    ),
+  };
+}
 
 async function readRelease(release) {
   const folder = unpack(release);
@@ -27,31 +34,31 @@ async function readRelease(release) {
 }
 
 async function main() {
-  const missing = RELEASES.filter(whyMissing);
-  for (const release of missing)
-    console.log(`Left out: git can't show ${release}. ${whyMissing(release)}`);
-  const compared = RELEASES.filter(release => !missing.includes(release));
-  if (compared.length === 0) return;
+  const missing = whyMissing(BASELINE);
+  if (missing) {
+    console.log(`Left out: git can't show ${BASELINE}. ${missing}`);
+    return;
+  }
 
   const today = await read(inRoot(), false);
-  const changes = [];
-  for (const release of compared)
-    for (const change of compare(await readRelease(release), today))
-      changes.push(`${release}: ${change}`);
-  const exceptions = EXCEPTIONS.filter(
-    ({ change }) => !missing.some(release => change.startsWith(release)),
-  );
-  const problems = review(changes, exceptions);
+  const released = await readRelease(BASELINE);
+  const problems = review(compare(released.facts, today.facts), EXCEPTIONS, {
+    released: released.notes,
+    today: today.notes,
+  });
   if (problems.length === 0) {
-    console.log(`Programs for ${compared.join(', ')} still work.`);
+    console.log(
+      `No break of what the docs of ${BASELINE} show lacks an upgrade step.`,
+    );
     return;
   }
   process.exitCode = 1;
   console.error(
     [
-      'Programs that were written for a released version break:',
+      `Compared with what the docs of ${BASELINE} show:`,
       ...problems.map(problem => `  ${problem}`),
-      'Keep what was there, and add the new beside it. See "Keep releases compatible" in CONTRIBUTING.md.',
+      'Keep the documented names. If users gain from a break, write its upgrade step, and list it in',
+      'scripts/compatibility/exceptions.js. See "Keep releases compatible" in CONTRIBUTING.md.',
     ].join('\n'),
   );
 }

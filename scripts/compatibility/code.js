@@ -12,8 +12,13 @@ async function findActions(module) {
   for (const { init } of module.getRegistrations())
     await init.func({ actions, config: new ConfigReader({}) });
   return found.flatMap(({ id, schema: { input = {}, output = {} } }) => [
-    { name: `action ${id}`, use: 'write', schema: input },
-    { name: `output of the action ${id}`, use: 'read', schema: output },
+    { name: `action ${id}`, shownAs: [id], use: 'write', schema: input },
+    {
+      name: `output of the action ${id}`,
+      shownAs: [id],
+      use: 'read',
+      schema: output,
+    },
   ]);
 }
 
@@ -29,7 +34,10 @@ async function findInCode(folder) {
   );
   return [
     ...(await findActions(load(ACTIONS).default)),
-    ...permissions.map(({ name }) => ({ name: `permission ${name}` })),
+    ...permissions.map(({ name }) => ({
+      name: `permission ${name}`,
+      shownAs: [name],
+    })),
   ];
 }
 

@@ -1,14 +1,26 @@
 'use strict';
+const { listAnchors } = require('./docs');
 const { factsOf } = require('./schemas');
 
 const PRODUCT = 'The product';
+const RELEASE_NOTES = 'docs/reference/release-notes.md';
 
-/** @param {import('./interfaces').Interface[]} interfaces */
-const listFacts = interfaces =>
-  interfaces.flatMap(({ name, schema = {}, ...context }) => [
-    { place: PRODUCT, text: `has ${name}` },
-    ...factsOf(schema, { place: name, ...context }),
-  ]);
+/**
+ * @param {import('./interfaces').Interface[]} interfaces
+ * @param {import('./docs').Docs} [docs] Leaves out what these don't show.
+ */
+const listFacts = (interfaces, docs) =>
+  interfaces
+    .filter(({ shownAs }) => !docs || !shownAs || shownAs.some(docs.shows))
+    .flatMap(({ name, schema = {}, use, root, onlyShownFields }) => [
+      { place: PRODUCT, text: `has ${name}` },
+      ...factsOf(schema, {
+        place: name,
+        use,
+        root,
+        covers: onlyShownFields ? docs?.shows : undefined,
+      }),
+    ]);
 
 const keyOf = ({ place, text }) => `${place} ${text}`;
 const placesOf = facts => new Set(facts.map(({ place }) => place));
@@ -43,15 +55,33 @@ function compare(released, today) {
   ];
 }
 
-/** Separates what somebody has allowed. An exception that allows nothing is a problem too. */
-function review(changes, exceptions) {
-  const allowed = exceptions.map(({ change }) => change);
+function reviewException({ upgradeStep, changes = [] }, notes) {
+  if (changes.length === 0)
+    return [`The exception for #${upgradeStep} has no changes, so delete it.`];
+  if (!listAnchors(notes.today).includes(upgradeStep))
+    return [`${RELEASE_NOTES} has no heading with the anchor #${upgradeStep}.`];
+  if (listAnchors(notes.released).includes(upgradeStep))
+    return [
+      `The released notes already have #${upgradeStep}. Name the heading of the new upgrade step.`,
+    ];
+  return [];
+}
+
+/**
+ * Returns the changes without an exception, and the exceptions that are stale or have no upgrade step.
+ * @param {string[]} changes
+ * @param {typeof import('./exceptions').EXCEPTIONS} exceptions
+ * @param {{ released: string, today: string }} notes The release notes of both versions.
+ */
+function review(changes, exceptions, notes) {
+  const allowed = exceptions.flatMap(exception => exception.changes ?? []);
   return [
     ...changes.filter(change => !allowed.includes(change)),
     ...allowed
       .filter(change => !changes.includes(change))
       .map(change => `No such change, so delete its exception: ${change}`),
+    ...exceptions.flatMap(exception => reviewException(exception, notes)),
   ];
 }
 
-module.exports = { compare, listFacts, review };
+module.exports = { RELEASE_NOTES, compare, listFacts, review };

@@ -29,11 +29,6 @@ function objectOf(members) {
 /** Reads a type, or what has one. Other types than these accept everything, e.g. functions. */
 function schemaOf(node) {
   if (TYPES[node.kind]) return { type: TYPES[node.kind] };
-  // Releases refer to Backstage's type by name, and the modules now spell it out.
-  if (
-    node.typeName?.getText() === 'SchedulerServiceTaskScheduleDefinitionConfig'
-  )
-    return { type: 'object', required: ['frequency', 'timeout'] };
   if (node.members) return objectOf(node.members);
   if (ts.isLiteralTypeNode(node) && ts.isStringLiteral(node.literal))
     return { type: 'string', const: node.literal.text };

@@ -1,6 +1,7 @@
 'use strict';
 /** Finds the interfaces in the files that describe them. */
 const { createHash } = require('node:crypto');
+const { basename, dirname } = require('node:path/posix');
 const { parse, parseAllDocuments } = require('yaml');
 const { readExports } = require('./declarations');
 const { findNames } = require('./names');
@@ -12,6 +13,9 @@ const { readRestApi } = require('./rest');
  * @property {object} [schema] Default: only the name is an interface.
  * @property {import('./schemas').Use} [use]
  * @property {object} [root] of each `$ref` in the schema
+ * @property {string[]} [shownAs] It is covered only if the release's docs show one of these. Default: always, as for the
+ *   references that the docs point to or are generated from.
+ * @property {boolean} [onlyShownFields] A field is covered only if the release's docs show its name.
  */
 
 const named = names => names.map(name => ({ name }));
@@ -49,19 +53,42 @@ function readReport(text, path) {
   return [...readExports(code)].map(([name, schema]) => ({
     name: `${name} from ${packageName}${entry}`,
     schema,
+    // A default export is imported by the package's name.
+    shownAs: [name === 'default' ? `${packageName}${entry}` : name],
+    onlyShownFields: true,
   }));
 }
 
 function readInstalled(text, path) {
   const objects = path.endsWith('.yaml') ? parseAllDocuments(text) : [];
-  return named([
-    path,
+  const [folder, file] = [dirname(path), basename(path)];
+  // The docs name a kustomization by its folder, and a release file without one.
+  const aliases = [
+    ...(file === 'kustomization.yaml' ? [folder] : []),
+    ...(folder === 'install' ? [file] : []),
+  ];
+  return [
+    { name: path, shownAs: [path, ...aliases] },
+    { name: `${folder}/`, shownAs: [folder] },
     ...objects
       .map(object => object.toJS())
       .filter(object => object?.metadata?.name)
-      .map(({ kind, metadata }) => `${kind} ${metadata.name} in install/`),
-  ]);
+      .map(({ kind, metadata }) => ({
+        name: `${kind} ${metadata.name} in install/`,
+        shownAs: [metadata.name],
+      })),
+  ];
 }
+
+const readTemplate = (text, path) => [
+  {
+    name: path,
+    use: 'write',
+    schema: { allOf: parse(text).spec.parameters },
+    shownAs: [basename(dirname(path))],
+    onlyShownFields: true,
+  },
+];
 
 function readMigration(text, path) {
   const digest = createHash('sha256').update(text).digest('hex');
@@ -88,28 +115,29 @@ const READERS = [
     /^plugins\/.*\/schemas\/(?!(proposal|result)\.)/,
     readAs('read', JSON.parse),
   ],
-  [
-    /^templates\/[^/]+\/template\.yaml$/,
-    readAs('write', text => ({ allOf: parse(text).spec.parameters })),
-  ],
+  [/^templates\/[^/]+\/template\.yaml$/, readTemplate],
   [
     /^(plugins\/[^/]+\/)?package\.json$/,
-    text => named(Object.keys(JSON.parse(text).bin ?? {})),
+    text =>
+      Object.keys(JSON.parse(text).bin ?? {}).map(name => ({
+        name,
+        shownAs: [name],
+      })),
   ],
 ];
 
 /**
  * @param {Map<string, string>} files
- * @param {boolean} isRelease
+ * @param {import('./docs').Docs} [docs] Only for a release.
  * @returns {Interface[]}
  */
-const findInterfaces = (files, isRelease) => [
+const findInterfaces = (files, docs) => [
   ...READERS.flatMap(([places, read]) =>
     [...files]
       .filter(([path]) => places.test(path))
       .flatMap(([path, text]) => read(text, path)),
   ),
-  ...named(findNames(files, isRelease)),
+  ...named(findNames(files, docs)),
 ];
 
 module.exports = { findInterfaces };

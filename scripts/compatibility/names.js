@@ -1,13 +1,11 @@
 'use strict';
 /** Finds names that users write and that no schema lists. A release has those that its documents show. */
 
-const GUIDES = /^(README|docs\/(how-to|tutorial)\/.*)\.md$/;
-const REFERENCE = /^docs\/reference\/.*\.md$/;
-const READMES = /^(packages|plugins|templates)\/[^/]+\/README\.md$/;
-/** Each environment has a copy of this pipeline. */
-const PIPELINE = /^templates\/.*\/workflowtemplate\.yaml$/;
 const PRODUCT =
   /^(app-config|install|packages|plugins|scripts|templates).*(?<!\.md)$/;
+
+/** This page leaves out the prefix of its names. */
+const ANNOTATIONS = 'docs/reference/annotations.md';
 
 const WORDS = new RegExp(
   [
@@ -19,13 +17,12 @@ const WORDS = new RegExp(
   'g',
 );
 
-const textOf = (files, ...places) =>
-  [...files]
-    .filter(([path]) => places.some(place => place.test(path)))
-    .map(([, text]) => text)
-    .join('\n');
+const wordsOf = text => new Set(text.match(WORDS));
 
-const wordsOf = (...input) => new Set(textOf(...input).match(WORDS));
+const annotationsOf = files =>
+  [...(files.get(ANNOTATIONS) ?? '').matchAll(/`([a-z][-a-z]*)`/g)].map(
+    ([, name]) => `agent-workloads.io/${name}`,
+  );
 
 /** Finds the commands, and the options in their help. */
 function commandsOf(files) {
@@ -44,23 +41,27 @@ function commandsOf(files) {
   ];
 }
 
-/** A guide shows an option if it has the command and the option. */
-const showsCommand = guides => name =>
-  name.split(/ (?=--)/).every(part => guides.includes(part));
+/** The docs show an option if they have the command and the option. */
+const showsCommand = docs => name => name.split(/ (?=--)/).every(docs.shows);
 
 /**
  * @param {Map<string, string>} files
- * @param {boolean} isRelease
+ * @param {import('./docs').Docs} [docs] Only for a release.
  */
-function findNames(files, isRelease) {
-  const words = wordsOf(files, PRODUCT);
+function findNames(files, docs) {
+  const words = wordsOf(
+    [...files]
+      .filter(([path]) => PRODUCT.test(path))
+      .map(([, text]) => text)
+      .join('\n'),
+  );
   const commands = commandsOf(files);
-  return isRelease
+  return docs
     ? [
         ...words.intersection(
-          wordsOf(files, GUIDES, REFERENCE, READMES, PIPELINE),
+          new Set([...wordsOf(docs.text), ...annotationsOf(files)]),
         ),
-        ...commands.filter(showsCommand(textOf(files, GUIDES))),
+        ...commands.filter(showsCommand(docs)),
       ]
     : [...words, ...commands];
 }

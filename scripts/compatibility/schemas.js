@@ -88,11 +88,15 @@ function ownFacts(schema, use) {
  * @param {Use} [context.use]
  * @param {object} [context.root] of each `$ref`
  * @param {string[]} [context.open] Each `$ref` around the schema, because a schema can contain itself.
+ * @param {(name: string) => boolean} [context.covers] Which fields count. Default: all.
  * @returns {Fact[]}
  */
-function factsOf(schema, { place, use = '', root = schema, open = [] }) {
+function factsOf(
+  schema,
+  { place, use = '', root = schema, open = [], covers = () => true },
+) {
   const inner = (part, name = '', refs = open) =>
-    factsOf(part, { place: place + name, use, root, open: refs });
+    factsOf(part, { place: place + name, use, root, open: refs, covers });
   const { $ref, properties = {}, required = [], items } = schema;
   if ($ref)
     return open.includes($ref)
@@ -110,13 +114,15 @@ function factsOf(schema, { place, use = '', root = schema, open = [] }) {
     ...[...forms, ...Object.values(dependencies)].flatMap(form => inner(form)),
     ...(items ? inner(items, '[]') : []),
     ...(typeof others === 'object' ? inner(others, ' > *') : []),
-    ...Object.entries(properties).flatMap(([name, field]) => [
-      { place, text: `has ${name}` },
-      ...(use.includes('read') && !required.includes(name)
-        ? [{ place: `${place} > ${name}`, text: 'can be missing', demand: 0 }]
-        : []),
-      ...inner(field, ` > ${name}`),
-    ]),
+    ...Object.entries(properties)
+      .filter(([name]) => covers(name))
+      .flatMap(([name, field]) => [
+        { place, text: `has ${name}` },
+        ...(use.includes('read') && !required.includes(name)
+          ? [{ place: `${place} > ${name}`, text: 'can be missing', demand: 0 }]
+          : []),
+        ...inner(field, ` > ${name}`),
+      ]),
   ];
 }
 

@@ -5,6 +5,9 @@ const fs = require('node:fs');
 const { join } = require('node:path');
 const { inRoot } = require('../lib/settings');
 
+/** Programs that follow the user docs of this release keep working. */
+const BASELINE = 'ee83c2fe';
+/** What any of these stored opens in every later version. Each has a recording in e2e/upgrade. */
 const RELEASES = [
   '0a21568', // 0.1.0
   'c36184e4', // 0.2.0
@@ -20,7 +23,8 @@ const RELEASES = [
 const UPGRADED_RELEASES = process.env.AGENT_WORKLOADS_FEWER_VARIANTS
   ? RELEASES.filter((_, index) => index === 0 || index === RELEASES.length - 1)
   : RELEASES;
-const FILES = '{*,{docs,install,packages,plugins,scripts,templates}/**/*}';
+const FILES =
+  '{*,{docs,examples,install,packages,plugins,scripts,templates}/**/*}';
 const IGNORED = [
   ...['**/node_modules', '**/dist', '**/*.test.*', '**/__testUtils__'],
   // It has names that are gone.
@@ -66,4 +70,11 @@ const readFiles = folder =>
       .map(path => [path, fs.readFileSync(join(folder, path), 'utf8')]),
   );
 
-module.exports = { RELEASES, UPGRADED_RELEASES, readFiles, unpack, whyMissing };
+module.exports = {
+  BASELINE,
+  RELEASES,
+  UPGRADED_RELEASES,
+  readFiles,
+  unpack,
+  whyMissing,
+};
