@@ -164,6 +164,14 @@ export interface Config {
      */
     namespaceSelector?: string;
     /**
+     * Who may do in every namespace what its owner may, and also govern pipelines, create, change
+     * and remove environments and Argo namespaces, and stop everything. They can only approve at
+     * gates that name them. Each entry is the entity ref of a user or group, `'*'` for every
+     * signed-in user, or the subject of a service's token, which can then read every run. The
+     * permission policy still applies. Default: nobody.
+     */
+    administrators?: string[];
+    /**
      * Namespaces with a team's existing Argo workflows, whose suspend steps become approval gates
      * in Backstage, whoever started the run. They are watched in addition to `namespaces` or
      * `namespaceSelector`. Default: none.
@@ -188,7 +196,8 @@ export interface Config {
       cluster?: string;
       /**
        * The entity ref of the group or user that owns the namespace's runs in Backstage, such as
-       * `group:default/platform`. With a pattern, a group in the Namespace's annotation
+       * `group:default/platform`. Its members read, launch, stop and delete them, while others see
+       * only titles, states and steps. With a pattern, a group in the Namespace's annotation
        * `agent-workloads.io/owner` takes precedence. `approvers` and `launchers` can refer to the
        * owner as `'{owner}'`.
        */
@@ -298,9 +307,10 @@ export interface Config {
             parameters?: string[] | '*';
             /**
              * Who may launch the template, schedule it, run it again or retry it. Each entry is the
-             * entity ref of a user or group, or the subject of a service's token, such as
-             * `nightly-job`. If several entries with `launchers` match a template, a launcher must
-             * be in all of them. Default: every user with the permission, and no service.
+             * entity ref of a user or group, `'*'` for every signed-in user, or the subject of a
+             * service's token, such as `nightly-job`. The list also binds the owner and the
+             * administrators. If several entries with `launchers` match a template, a launcher must
+             * be in all of them. Default: the owner and the administrators.
              */
             launchers?: string[];
           }
@@ -327,7 +337,7 @@ export interface Config {
       showAllRuns?: boolean;
       /**
        * The users and groups who may run the namespace's CronWorkflows now, and run again or retry
-       * its failed outside runs. `{owner}` stands for its owner. `templates` doesn't limit them,
+       * its failed outside runs. They can also read and stop all of its runs. `{owner}` stands for its owner. `templates` doesn't limit them,
        * but `beforeStart` rules and `launchers` do. Needs `showAllRuns`. Default: nobody.
        */
       operators?: string[];
@@ -433,15 +443,17 @@ export interface Config {
       /**
        * The services that can create approval requests with their own token instead of a user's.
        * Each entry is the token's subject, such as `nightly-job` or `plugin:catalog`.
-       * `agentWorkloads.unknownRequester` applies to their requests. Other services' own requests
+       * `agentWorkloads.unknownRequester` applies to their requests. For a pipeline other than
+       * `approvals.pipeline`, the service must also be among its environment's launchers. Other services' own requests
        * are refused with HTTP 403. Default: none.
        */
       services?: string[];
       /**
        * The entity refs of the users and groups who are asked to approve a new auto-approval rule,
-       * when the person who wants it isn't allowed to add it. They need the permission
-       * `agentworkload.pipeline.govern`. Approval floors apply. Default: the approvers of the
-       * pipeline in `approvals.pipeline`, or else `defaults.approvers`.
+       * when the person who wants it isn't allowed to add it. They can add such a rule without being
+       * administrators, and need the permission `agentworkload.pipeline.govern`. Approval floors
+       * apply. Default: the users and groups in `administrators`, or else the approvers of the
+       * pipeline in `approvals.pipeline`.
        */
       governors?: string[];
       /**

@@ -33,6 +33,8 @@ export const ANNOTATIONS = {
    * `{by, at, generation, mac}`: who last changed it through Backstage, valid only for that generation.
    */
   requestedBy: `${GROUP}/requested-by`,
+  /** On a workload: the subject of the service that launched it with its own token, and may therefore read it. */
+  requestingService: `${GROUP}/requesting-service`,
   /** On a workload: a digest that identifies its launch request, so that a retry returns the same workload. */
   launchId: `${GROUP}/launch-id`,
   /** Digest of the spec that the launch asked for, without the pipeline's defaults. */
@@ -94,6 +96,11 @@ export const ANNOTATIONS = {
   description: `${GROUP}/description`,
   /** On a WorkflowTemplate, an environment's ConfigMap or a Namespace that a pattern connects: entity ref of the owner in the catalog. */
   owner: `${GROUP}/owner`,
+  /**
+   * On an environment's ConfigMap: who may launch there besides its owner, separated by commas. Each entry is the entity
+   * ref of a user or group, `*` for every signed-in user, or the subject of a service that sends approval requests.
+   */
+  launchers: `${GROUP}/launchers`,
   /** On a WorkflowTemplate or an environment's ConfigMap: entity ref of the system it belongs to. */
   system: `${GROUP}/system`,
   /** On a WorkflowTemplate: comma-separated refs of the catalog components that depend on the pipeline. */

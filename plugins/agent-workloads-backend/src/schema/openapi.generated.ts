@@ -5,7 +5,7 @@ export const spec = {
   "info": {
     "title": "agent-workloads",
     "version": "1",
-    "description": "Launch agent workloads, follow their runs, and request or give approvals. The routes are served by the Backstage\nbackend under `/api/agent-workloads`.\n\nA **workload** is a task that runs a **pipeline** (an Argo WorkflowTemplate) in an **environment** (a prepared\nKubernetes namespace). Each execution is an **attempt**, also called a run. At a **gate**, the run waits until a\n**policy** or approvers decide on the agent's **proposal**, which is a list of **actions**.\n\nUsers, groups and components are identified by Backstage entity refs, such as `user:default/ada`.\n",
+    "description": "Launch agent workloads, follow their runs, and request or give approvals. The routes are served by the Backstage\nbackend under `/api/agent-workloads`.\n\nA **workload** is a task that runs a **pipeline** (an Argo WorkflowTemplate) in an **environment** (a prepared\nKubernetes namespace). Each execution is an **attempt**, also called a run. At a **gate**, the run waits until a\n**policy** or approvers decide on the agent's **proposal**, which is a list of **actions**.\n\nAn operation needs the permission that it names, and a role in the namespace: its owner, a launcher, an approver\nof the run, an operator or an administrator. Others see only the titles, states and steps of connected\nnamespaces. A service has the roles that list its token's subject.\n\nUsers, groups and components are identified by Backstage entity refs, such as `user:default/ada`.\n",
     "license": {
       "name": "Apache-2.0",
       "url": "http://www.apache.org/licenses/LICENSE-2.0.html"
@@ -306,6 +306,19 @@ export const spec = {
             "description": "If true, returns only pipelines that aren't `forPrograms`, and for which the caller has the permission to launch and is among the `launchers`. They can still have other `problems`.",
             "schema": {
               "type": "boolean"
+            }
+          },
+          {
+            "name": "mayStop",
+            "in": "query",
+            "allowReserved": true,
+            "description": "If `pipeline`, returns only pipelines for which the caller may start an emergency stop. If `namespace`, returns only those whose whole namespace the caller may stop.",
+            "schema": {
+              "type": "string",
+              "enum": [
+                "pipeline",
+                "namespace"
+              ]
             }
           },
           {
@@ -2058,6 +2071,15 @@ export const spec = {
             }
           },
           {
+            "name": "mayStop",
+            "in": "query",
+            "allowReserved": true,
+            "description": "If true, returns only environments for which the caller may start an emergency stop.",
+            "schema": {
+              "type": "boolean"
+            }
+          },
+          {
             "name": "outdated",
             "in": "query",
             "allowReserved": true,
@@ -2132,6 +2154,10 @@ export const spec = {
                     "mayCreate": {
                       "type": "boolean",
                       "description": "False if the caller may not create an environment in any namespace."
+                    },
+                    "createRefusal": {
+                      "type": "string",
+                      "description": "Why the caller may not create an environment, and whom to ask. Set if `mayCreate` is false."
                     },
                     "incomplete": {
                       "type": "array",
@@ -2826,7 +2852,7 @@ export const spec = {
           "Workloads"
         ],
         "summary": "Launch a workload",
-        "description": "Creates an `AgentWorkload` that runs a pipeline, with the caller as its requester. Requires a user with `agentworkload.create` in the namespace. If the pipeline has `launchers`, the caller must be among them, and can then also be a service, whose run has no known requester.",
+        "description": "Creates an `AgentWorkload` that runs a pipeline, with the caller as its requester. Requires a user with `agentworkload.create` in the namespace, who is among the pipeline's `launchers`. A service can launch a connected template whose entry in app-config lists it, and its run has no known requester.",
         "parameters": [
           {
             "name": "Idempotency-Key",
@@ -7203,9 +7229,16 @@ export const spec = {
             },
             "description": "The names of the pipelines in the environment's namespace. Cluster-wide pipelines aren't included."
           },
+          "launchers": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "Who may launch the environment's pipelines besides its owner, from the annotation `agent-workloads.io/launchers`. Each entry is the entity ref of a user or group, `*` for every signed-in user, or the subject of a service. Absent if there are none."
+          },
           "mayLaunch": {
             "type": "boolean",
-            "description": "Whether the caller may launch workloads in the environment."
+            "description": "Whether the caller may launch at least one pipeline in the environment."
           },
           "mayChange": {
             "type": "boolean",
@@ -7467,7 +7500,7 @@ export const spec = {
           },
           "restricted": {
             "type": "boolean",
-            "description": "True if the permission policy may hide runs from the caller."
+            "description": "True if some runs of these pipelines may be hidden from the caller."
           },
           "incomplete": {
             "type": "array",
@@ -8205,7 +8238,7 @@ export const spec = {
                 "type": "string"
               }
             },
-            "description": "Who may launch the pipeline, schedule it, run it again or retry it. There is one list for each matching entry of the connected namespace's `templates` that has `launchers`, and a launcher must be in all of them. A list has entity refs of users and groups, and subjects of services. Absent if permissions alone decide."
+            "description": "Who may launch the pipeline, schedule it, run it again or retry it. There is one list for each matching entry of the connected namespace's `templates` that has `launchers`, and a launcher must be in all of them. Without such an entry, the only list has the owners and the environment's launchers, and administrators may launch too. A list has entity refs of users and groups, and subjects of services. Absent if every signed-in user may launch."
           },
           "environment": {
             "type": "object",
@@ -8221,13 +8254,13 @@ export const spec = {
               },
               "mayLaunch": {
                 "type": "boolean",
-                "description": "Whether the caller may launch workloads in the environment."
+                "description": "Whether the caller may launch at least one pipeline in the environment."
               }
             }
           },
           "isLauncher": {
             "type": "boolean",
-            "description": "Whether the caller is among `launchers`. Absent if the pipeline has none."
+            "description": "Whether `launchers` lets the caller launch. Absent if that field is."
           },
           "mayChange": {
             "type": "boolean",
@@ -12200,7 +12233,7 @@ export const spec = {
           },
           "isPartial": {
             "type": "boolean",
-            "description": "True if runs may be left out, because the caller's access to them depends on a custom permission rule that can't be applied to totals."
+            "description": "True if runs may be left out, because the caller's access to them depends on a custom permission rule that can't be applied to totals. Runs that the caller may read only as an approver never count."
           },
           "unknownPullRequests": {
             "type": "integer",
@@ -14294,9 +14327,17 @@ export const spec = {
             "format": "date-time",
             "description": "When the stop was released. Absent while it is active."
           },
+          "owner": {
+            "type": "string",
+            "description": "The entity ref of the namespace's or pipeline's owner for whom the stop was created, and whose members may release it. Absent for an administrator's stop."
+          },
           "canRelease": {
             "type": "boolean",
             "description": "True if the caller may release this stop."
+          },
+          "releaseRefusal": {
+            "type": "string",
+            "description": "Why the caller may not release this active stop, and whom to ask."
           }
         }
       },
@@ -14471,6 +14512,10 @@ export const spec = {
           "canStop": {
             "type": "boolean",
             "description": "True if the caller may create an emergency stop for at least one scope. False if the backend has only read-only connections."
+          },
+          "canStopAll": {
+            "type": "boolean",
+            "description": "True if the caller may create an emergency stop without a scope."
           }
         }
       },

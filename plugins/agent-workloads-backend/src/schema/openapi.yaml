@@ -10,6 +10,10 @@ info:
     Kubernetes namespace). Each execution is an **attempt**, also called a run. At a **gate**, the run waits until a
     **policy** or approvers decide on the agent's **proposal**, which is a list of **actions**.
 
+    An operation needs the permission that it names, and a role in the namespace: its owner, a launcher, an approver
+    of the run, an operator or an administrator. Others see only the titles, states and steps of connected
+    namespaces. A service has the roles that list its token's subject.
+
     Users, groups and components are identified by Backstage entity refs, such as `user:default/ada`.
   license: { name: Apache-2.0, url: 'http://www.apache.org/licenses/LICENSE-2.0.html' }
 servers: [{ url: / }]
@@ -110,6 +114,7 @@ paths:
         - { name: environments, in: query, allowReserved: true, description: "Returns only the pipelines of up to 30 environments, given as `cluster/namespace` and separated by commas. With `limit`, they come in this order.", schema: { type: string, maxLength: 4000, pattern: '^[^/,]+/[^/,]+(,[^/,]+/[^/,]+){0,29}$' } }
         - { name: outsideEnvironments, in: query, allowReserved: true, description: "If true, returns only the pipelines of namespaces that aren't environments, after those of `environments` if that is set.", schema: { type: boolean } }
         - { name: mayLaunch, in: query, allowReserved: true, description: "If true, returns only pipelines that aren't `forPrograms`, and for which the caller has the permission to launch and is among the `launchers`. They can still have other `problems`.", schema: { type: boolean } }
+        - { name: mayStop, in: query, allowReserved: true, description: 'If `pipeline`, returns only pipelines for which the caller may start an emergency stop. If `namespace`, returns only those whose whole namespace the caller may stop.', schema: { type: string, enum: [pipeline, namespace] } }
         - { name: hasTarget, in: query, allowReserved: true, description: "If true, returns only pipelines with a `targetParameter`.", schema: { type: boolean } }
         - { name: catalogEntities, in: query, allowReserved: true, description: "If true, leaves out the connected namespaces whose `catalogEntities` is off.", schema: { type: boolean } }
         - { name: limit, in: query, allowReserved: true, description: "The maximum number of pipelines. They are then sorted by namespace and title, except that a namespace or pipeline whose name is a word of `text` comes first. `incomplete` then names five namespaces of each pattern, and one more entry, with the pattern as its `namespace`, stands for the rest. Default: all pipelines.", schema: { type: integer, minimum: 1, maximum: 100 } }
@@ -594,6 +599,7 @@ paths:
         - { name: namespace, in: query, allowReserved: true, description: Returns only results from this Kubernetes namespace., schema: { type: string, maxLength: 63 } }
         - { name: text, in: query, allowReserved: true, description: "Returns only environments that have each of these words in their title, namespace or cluster, or a pipeline that `GET /pipelines` finds with this `text`. Case and accents are ignored.", schema: { type: string, maxLength: 200 } }
         - { name: mayLaunch, in: query, allowReserved: true, description: "If true, returns only environments in which the caller may launch.", schema: { type: boolean } }
+        - { name: mayStop, in: query, allowReserved: true, description: 'If true, returns only environments for which the caller may start an emergency stop.', schema: { type: boolean } }
         - { name: outdated, in: query, allowReserved: true, description: "If true, returns only environments with `outdated` or `outdatedPipelines`.", schema: { type: boolean } }
         - { name: limit, in: query, allowReserved: true, description: "The maximum number of environments. They are then sorted by title. Default: all environments.", schema: { type: integer, minimum: 1, maximum: 100 } }
         - { name: offset, in: query, allowReserved: true, description: "How many environments to skip. Used only with `limit`. Default: 0.", schema: { type: integer, minimum: 0 } }
@@ -616,6 +622,7 @@ paths:
                       count: { type: integer, description: The number of outdated environments and pipelines. }
                       mayUpdate: { type: boolean, description: Whether the caller may change one of these environments. }
                   mayCreate: { type: boolean, description: False if the caller may not create an environment in any namespace. }
+                  createRefusal: { type: string, description: 'Why the caller may not create an environment, and whom to ask. Set if `mayCreate` is false.' }
                   incomplete: { type: array, description: "The clusters and namespaces that the backend can't read at the moment, so their data may be missing or outdated.", items: { $ref: '#/components/schemas/Gap' } }
         default: { $ref: '#/components/responses/Error' }
   /environments/{cluster}/{namespace}:
@@ -771,7 +778,7 @@ paths:
       operationId: createWorkload
       tags: [Workloads]
       summary: Launch a workload
-      description: Creates an `AgentWorkload` that runs a pipeline, with the caller as its requester. Requires a user with `agentworkload.create` in the namespace. If the pipeline has `launchers`, the caller must be among them, and can then also be a service, whose run has no known requester.
+      description: Creates an `AgentWorkload` that runs a pipeline, with the caller as its requester. Requires a user with `agentworkload.create` in the namespace, who is among the pipeline's `launchers`. A service can launch a connected template whose entry in app-config lists it, and its run has no known requester.
       parameters:
         - { name: Idempotency-Key, in: header, description: 'A unique value, such as a UUID, that makes the call safe to retry. The same user and key get the original workload, also after the cleanup has removed it, until somebody deletes it or the archive is pruned. Without a key, every call launches a new one.', schema: { type: string, minLength: 8, maxLength: 128 } }
         - { name: dryRun, in: query, allowReserved: true, description: 'If true, runs the checks of the backend and of Kubernetes, and returns a preview without creating anything. Failed checks are listed in `problems`, with status 200.', schema: { type: boolean, default: false } }
@@ -1922,7 +1929,8 @@ components:
         bucket: { type: string, description: The S3 bucket in which the environment's runs store their artifacts. }
         external: { type: boolean, description: "True if the environment's catalog entity is registered from a repository, instead of being generated from the cluster." }
         pipelines: { type: array, items: { type: string }, description: The names of the pipelines in the environment's namespace. Cluster-wide pipelines aren't included. }
-        mayLaunch: { type: boolean, description: Whether the caller may launch workloads in the environment. }
+        launchers: { type: array, items: { type: string }, description: "Who may launch the environment's pipelines besides its owner, from the annotation `agent-workloads.io/launchers`. Each entry is the entity ref of a user or group, `*` for every signed-in user, or the subject of a service. Absent if there are none." }
+        mayLaunch: { type: boolean, description: Whether the caller may launch at least one pipeline in the environment. }
         mayChange: { type: boolean, description: Whether the caller may change and test the environment. Returned only by `GET /environments`. }
         readSecrets: { type: array, items: { type: string }, description: "The names of the Secrets that pipelines may use before a gate, except those of the environment's services and of Git. Absent if there are none." }
         mayAddPipeline: { type: boolean, description: Whether the caller may add a pipeline to the environment. Returned only by `GET /environments`. }
@@ -2005,7 +2013,7 @@ components:
                     target: { type: string, description: The ref of the catalog entity that the run worked on. }
                     createdAt: { type: string, format: date-time, description: When the run's workload was created. }
                     beganAt: { type: string, format: date-time, description: When its latest attempt began. }
-        restricted: { type: boolean, description: True if the permission policy may hide runs from the caller. }
+        restricted: { type: boolean, description: True if some runs of these pipelines may be hidden from the caller. }
         incomplete: { type: array, description: "The clusters and namespaces that the backend can't read at the moment, so their data may be missing or outdated.", items: { $ref: '#/components/schemas/Gap' } }
     EnvironmentDetail:
       description: An environment with its quotas, health checks and current contents.
@@ -2200,15 +2208,15 @@ components:
         targetParameter: { type: string, description: "The name of the pipeline parameter that takes the entity ref of the catalog component to work on, such as `component:default/shop`. That component's owner must approve the run. Absent if the pipeline doesn't work on a component." }
         launchable: { type: boolean, description: True if the pipeline is also offered as a software template in the catalog. }
         connected: { type: boolean, description: "True if the pipeline is a team's existing Argo template in a namespace listed in `agentWorkloads.connectedNamespaces`. Its owner and approvers are then set in app-config, and Backstage gives it no pipeline policy, budget or timeouts. The platform policy can still block approval, but never auto-approves." }
-        launchers: { type: array, items: { type: array, items: { type: string } }, description: "Who may launch the pipeline, schedule it, run it again or retry it. There is one list for each matching entry of the connected namespace's `templates` that has `launchers`, and a launcher must be in all of them. A list has entity refs of users and groups, and subjects of services. Absent if permissions alone decide." }
+        launchers: { type: array, items: { type: array, items: { type: string } }, description: "Who may launch the pipeline, schedule it, run it again or retry it. There is one list for each matching entry of the connected namespace's `templates` that has `launchers`, and a launcher must be in all of them. Without such an entry, the only list has the owners and the environment's launchers, and administrators may launch too. A list has entity refs of users and groups, and subjects of services. Absent if every signed-in user may launch." }
         environment:
           type: object
           description: The environment that the pipeline is in. Absent in other namespaces.
           required: [title, mayLaunch]
           properties:
             title: { type: string, description: The name under which the UI displays the environment. }
-            mayLaunch: { type: boolean, description: Whether the caller may launch workloads in the environment. }
-        isLauncher: { type: boolean, description: Whether the caller is among `launchers`. Absent if the pipeline has none. }
+            mayLaunch: { type: boolean, description: Whether the caller may launch at least one pipeline in the environment. }
+        isLauncher: { type: boolean, description: Whether `launchers` lets the caller launch. Absent if that field is. }
         mayChange: { type: boolean, description: 'Whether the caller may change the pipeline, as its author, as a member of its owner, or with `agentworkload.pipeline.govern`. If `partOfEnvironment` is true, whether they may change the environment.' }
         mayRemove: { type: boolean, description: Whether the caller may remove the pipeline. }
         managedBy: { type: string, description: 'The field manager of the GitOps tool that applies the pipeline, such as `argocd-controller`. Backstage does not remove such a pipeline, and its edit form only produces a manifest for you to commit.' }
@@ -3321,7 +3329,7 @@ components:
         timeZone: { type: string, description: The IANA time zone that determines where days begin and end. }
         prunedBefore: { type: string, description: 'The date before which statistics were deleted because the retention period had passed. Present only if that affects the reported week, whose earlier days are then missing from `days`.' }
         isCatchingUp: { type: boolean, description: 'True while the figures are incomplete because archived attempts are still being counted, for example after an upgrade.' }
-        isPartial: { type: boolean, description: "True if runs may be left out, because the caller's access to them depends on a custom permission rule that can't be applied to totals." }
+        isPartial: { type: boolean, description: "True if runs may be left out, because the caller's access to them depends on a custom permission rule that can't be applied to totals. Runs that the caller may read only as an approver never count." }
         unknownPullRequests: { type: integer, description: 'The number of pull requests whose state is unknown, and that may therefore be missing from `merged`.' }
         incomplete: { type: array, description: "The clusters that the backend can't read at the moment, so their data may be missing or outdated. Empty unless `weeksAgo` is 0.", items: { $ref: '#/components/schemas/Gap' } }
         total: { $ref: '#/components/schemas/InsightFigures' }
@@ -3884,7 +3892,9 @@ components:
               taskId: { type: string, description: 'The ID of the scaffolder task that could not be stopped, if the entry is about one.' }
         releasedBy: { type: string, description: The entity ref of the user who released the stop. }
         releasedAt: { type: string, format: date-time, description: When the stop was released. Absent while it is active. }
+        owner: { type: string, description: "The entity ref of the namespace's or pipeline's owner for whom the stop was created, and whose members may release it. Absent for an administrator's stop." }
         canRelease: { type: boolean, description: True if the caller may release this stop. }
+        releaseRefusal: { type: string, description: 'Why the caller may not release this active stop, and whom to ask.' }
     HeldApprovalPage:
       type: object
       description: One page of the approved requests that clients may not act on while an emergency stop is active. They can proceed after its release unless somebody revokes them.
@@ -3942,6 +3952,7 @@ components:
         items: { type: array, description: 'The active stops that the caller may view, and those released in the last 7 days.', items: { $ref: '#/components/schemas/EmergencyStop' } }
         problems: { type: array, description: "A message for each cluster whose emergency stops can't be read. As a precaution, nothing starts in those clusters.", items: { type: string } }
         canStop: { type: boolean, description: True if the caller may create an emergency stop for at least one scope. False if the backend has only read-only connections. }
+        canStopAll: { type: boolean, description: True if the caller may create an emergency stop without a scope. }
     ModelUsage:
       type: object
       description: The language model usage and cost that an attempt's steps reported.

@@ -794,7 +794,7 @@ export interface paths {
         put?: never;
         /**
          * Launch a workload
-         * @description Creates an `AgentWorkload` that runs a pipeline, with the caller as its requester. Requires a user with `agentworkload.create` in the namespace. If the pipeline has `launchers`, the caller must be among them, and can then also be a service, whose run has no known requester.
+         * @description Creates an `AgentWorkload` that runs a pipeline, with the caller as its requester. Requires a user with `agentworkload.create` in the namespace, who is among the pipeline's `launchers`. A service can launch a connected template whose entry in app-config lists it, and its run has no known requester.
          */
         post: operations["createWorkload"];
         delete?: never;
@@ -2252,7 +2252,9 @@ export interface components {
             external?: boolean;
             /** @description The names of the pipelines in the environment's namespace. Cluster-wide pipelines aren't included. */
             pipelines: string[];
-            /** @description Whether the caller may launch workloads in the environment. */
+            /** @description Who may launch the environment's pipelines besides its owner, from the annotation `agent-workloads.io/launchers`. Each entry is the entity ref of a user or group, `*` for every signed-in user, or the subject of a service. Absent if there are none. */
+            launchers?: string[];
+            /** @description Whether the caller may launch at least one pipeline in the environment. */
             mayLaunch: boolean;
             /** @description Whether the caller may change and test the environment. Returned only by `GET /environments`. */
             mayChange?: boolean;
@@ -2352,7 +2354,7 @@ export interface components {
                     beganAt?: string;
                 }[];
             }[];
-            /** @description True if the permission policy may hide runs from the caller. */
+            /** @description True if some runs of these pipelines may be hidden from the caller. */
             restricted: boolean;
             /** @description The clusters and namespaces that the backend can't read at the moment, so their data may be missing or outdated. */
             incomplete: components["schemas"]["Gap"][];
@@ -2627,16 +2629,16 @@ export interface components {
             launchable?: boolean;
             /** @description True if the pipeline is a team's existing Argo template in a namespace listed in `agentWorkloads.connectedNamespaces`. Its owner and approvers are then set in app-config, and Backstage gives it no pipeline policy, budget or timeouts. The platform policy can still block approval, but never auto-approves. */
             connected?: boolean;
-            /** @description Who may launch the pipeline, schedule it, run it again or retry it. There is one list for each matching entry of the connected namespace's `templates` that has `launchers`, and a launcher must be in all of them. A list has entity refs of users and groups, and subjects of services. Absent if permissions alone decide. */
+            /** @description Who may launch the pipeline, schedule it, run it again or retry it. There is one list for each matching entry of the connected namespace's `templates` that has `launchers`, and a launcher must be in all of them. Without such an entry, the only list has the owners and the environment's launchers, and administrators may launch too. A list has entity refs of users and groups, and subjects of services. Absent if every signed-in user may launch. */
             launchers?: string[][];
             /** @description The environment that the pipeline is in. Absent in other namespaces. */
             environment?: {
                 /** @description The name under which the UI displays the environment. */
                 title: string;
-                /** @description Whether the caller may launch workloads in the environment. */
+                /** @description Whether the caller may launch at least one pipeline in the environment. */
                 mayLaunch: boolean;
             };
-            /** @description Whether the caller is among `launchers`. Absent if the pipeline has none. */
+            /** @description Whether `launchers` lets the caller launch. Absent if that field is. */
             isLauncher?: boolean;
             /** @description Whether the caller may change the pipeline, as its author, as a member of its owner, or with `agentworkload.pipeline.govern`. If `partOfEnvironment` is true, whether they may change the environment. */
             mayChange?: boolean;
@@ -4213,7 +4215,7 @@ export interface components {
             prunedBefore?: string;
             /** @description True while the figures are incomplete because archived attempts are still being counted, for example after an upgrade. */
             isCatchingUp: boolean;
-            /** @description True if runs may be left out, because the caller's access to them depends on a custom permission rule that can't be applied to totals. */
+            /** @description True if runs may be left out, because the caller's access to them depends on a custom permission rule that can't be applied to totals. Runs that the caller may read only as an approver never count. */
             isPartial: boolean;
             /** @description The number of pull requests whose state is unknown, and that may therefore be missing from `merged`. */
             unknownPullRequests?: number;
@@ -4997,8 +4999,12 @@ export interface components {
              * @description When the stop was released. Absent while it is active.
              */
             releasedAt?: string;
+            /** @description The entity ref of the namespace's or pipeline's owner for whom the stop was created, and whose members may release it. Absent for an administrator's stop. */
+            owner?: string;
             /** @description True if the caller may release this stop. */
             canRelease: boolean;
+            /** @description Why the caller may not release this active stop, and whom to ask. */
+            releaseRefusal?: string;
         };
         /** @description One page of the approved requests that clients may not act on while an emergency stop is active. They can proceed after its release unless somebody revokes them. */
         HeldApprovalPage: {
@@ -5063,6 +5069,8 @@ export interface components {
             problems: string[];
             /** @description True if the caller may create an emergency stop for at least one scope. False if the backend has only read-only connections. */
             canStop: boolean;
+            /** @description True if the caller may create an emergency stop without a scope. */
+            canStopAll?: boolean;
         };
         /** @description The language model usage and cost that an attempt's steps reported. */
         ModelUsage: {
@@ -5832,6 +5840,8 @@ export interface operations {
                 outsideEnvironments?: boolean;
                 /** @description If true, returns only pipelines that aren't `forPrograms`, and for which the caller has the permission to launch and is among the `launchers`. They can still have other `problems`. */
                 mayLaunch?: boolean;
+                /** @description If `pipeline`, returns only pipelines for which the caller may start an emergency stop. If `namespace`, returns only those whose whole namespace the caller may stop. */
+                mayStop?: "pipeline" | "namespace";
                 /** @description If true, returns only pipelines with a `targetParameter`. */
                 hasTarget?: boolean;
                 /** @description If true, leaves out the connected namespaces whose `catalogEntities` is off. */
@@ -6683,6 +6693,8 @@ export interface operations {
                 text?: string;
                 /** @description If true, returns only environments in which the caller may launch. */
                 mayLaunch?: boolean;
+                /** @description If true, returns only environments for which the caller may start an emergency stop. */
+                mayStop?: boolean;
                 /** @description If true, returns only environments with `outdated` or `outdatedPipelines`. */
                 outdated?: boolean;
                 /** @description The maximum number of environments. They are then sorted by title. Default: all environments. */
@@ -6716,6 +6728,8 @@ export interface operations {
                         };
                         /** @description False if the caller may not create an environment in any namespace. */
                         mayCreate?: boolean;
+                        /** @description Why the caller may not create an environment, and whom to ask. Set if `mayCreate` is false. */
+                        createRefusal?: string;
                         /** @description The clusters and namespaces that the backend can't read at the moment, so their data may be missing or outdated. */
                         incomplete: components["schemas"]["Gap"][];
                     };

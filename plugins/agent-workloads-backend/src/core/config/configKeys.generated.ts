@@ -43,6 +43,7 @@ export const CONFIG_KEYS = {
   },
   "namespaces": {},
   "namespaceSelector": {},
+  "administrators": {},
   "connectedNamespaces": {
     "namespace": {},
     "label": {},

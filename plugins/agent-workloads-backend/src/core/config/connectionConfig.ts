@@ -29,7 +29,8 @@ export const unknownRequesterSchema = z.enum(
   'must be one of allow, twoApprovers, refuse',
 );
 
-const launcher = text.refine(
+/** A user, a group, `*` or a service. */
+export const principalSchema = text.refine(
   value => !isUserOrGroup(value) || entityRef.safeParse(value).success,
   "must be a full entity ref, such as group:default/platform, or the subject of a service's token",
 );
@@ -47,7 +48,7 @@ const templateSchema = z.preprocess(
       z.array(text, 'must be a list of names, or "*"').default([]),
     ),
     launchers: z
-      .array(launcher, 'must be a list of users, groups and services')
+      .array(principalSchema, 'must be a list of users, groups and services')
       .min(1, 'must name at least one user, group or service')
       .optional(),
   }),

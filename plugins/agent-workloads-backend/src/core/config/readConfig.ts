@@ -27,7 +27,11 @@ import { duration } from './duration';
 import { policySchema } from './policyConfig';
 import { provisioningSchema } from './provisioningConfig';
 import { checkConnections } from './checkConnections';
-import { connectionSchema, unknownRequesterSchema } from './connectionConfig';
+import {
+  connectionSchema,
+  principalSchema,
+  unknownRequesterSchema,
+} from './connectionConfig';
 import { listConnections, listPatterns } from './listConnections';
 
 export type { ClusterConfig } from './clusterConfig';
@@ -80,6 +84,9 @@ const sectionSchema = z
         'must be a label selector, e.g. agent-workloads.io/environment=true',
       )
       .optional(),
+    administrators: z
+      .array(principalSchema, 'must be a list of users, groups and services')
+      .default([]),
     connectedNamespaces: z.array(connectionSchema).default([]),
     instance: text.regex(DNS_LABEL, 'must be a DNS label').default('default'),
     clusterTemplates: flag,
