@@ -12,7 +12,11 @@ const {
   getStartCommand,
 } = require('./lib/connect/describeStart');
 const { buildAgentConfig } = require('./lib/connect/baseConfig');
-const { parseAccount, parseRequest } = require('./lib/connect/parseRequest');
+const {
+  parseAccount,
+  parseAdministrators,
+  parseRequest,
+} = require('./lib/connect/parseRequest');
 const { listPins } = require('./lib/connect/pins');
 const {
   SECRETS_FILE,
@@ -29,13 +33,19 @@ Run it again to check an installation. From a newer checkout, that upgrades the 
 
 To connect a namespace with Argo workflows (run it again to add to the connection, or for another namespace):
   --connect NAMESPACE  shows its runs, read-only. Uses kubectl, and installs the CRDs and roles if they are missing
-  --owner GROUP        the catalog group that owns its runs, and hears when they fail
+  --owner GROUP        the catalog group that owns its runs. It reads their logs, controls them, and hears when they fail
   --approvers GROUP    who approves at its suspend steps. This lets Backstage create and change its Workflows
   --template NAME[:PARAMETER,...]
                        a WorkflowTemplate that users can launch, with the parameters that they may set. Repeatable
+  --launchers GROUP,...
+                       who may launch these templates. '{owner}' is the owner, and '*' every user
+                       Default: the owner and the administrators
   --retry              lets users retry a run from its failed step
 
 Other options:
+  --administrators GROUP,...
+                       adds groups or users who control every namespace, and manage environments. '*' is every user
+                       Needed with a provisioner, and for a new installation without --connect
   --service-account NAMESPACE/NAME
                        makes the account of Backstage's pod the backend's identity, so production needs no token
   --context NAME       kubectl's context. Default: the current one. With --connect, a new cluster is added under this name
@@ -61,6 +71,8 @@ const OPTIONS = {
   connect: { type: 'string' },
   owner: { type: 'string' },
   template: { type: 'string', multiple: true },
+  launchers: { type: 'string' },
+  administrators: { type: 'string' },
   retry: { type: 'boolean' },
   context: { type: 'string' },
   'service-account': { type: 'string' },
@@ -220,7 +232,7 @@ function planExample(app) {
   ]);
 }
 
-function planAgents(app, options) {
+async function planAgents(app, options, named) {
   const {
     kubeconfig = '${AGENT_WORKLOADS_KUBECONFIG}',
     approvers = 'group:default/approvers',
@@ -238,25 +250,61 @@ function planAgents(app, options) {
     throw new Error(
       `For a new installation, --${stray} needs --connect NAMESPACE.`,
     );
-  const config = buildAgentConfig({ kubeconfig, approvers });
+  const administrators =
+    named ??
+    (await askForAdministrators(
+      'Agents run in environments, which only administrators can create and govern.',
+      options,
+    ));
+  const config = buildAgentConfig({ kubeconfig, approvers, administrators });
   app.edit('app-config.yaml', text => adoption.withSection(text, config));
   const hasKey = section =>
     configs.some(text => new RegExp(`^ +${section}:`, 'm').test(text));
   const known = app.readVariables();
   const keys = generateMissingKeys(hasKey, known);
   const unset = listUnsetVariables([config], { ...known, ...keys });
-  return localPlan(keys, [
+  const lines = [
     ...(unset.length > 0
       ? [`Before you start Backstage, set ${unset.join(', ')}.`]
       : []),
     ...describeActionSources(app),
-  ]);
+  ];
+  return { ...localPlan(keys, lines), hasAdministrators: true };
 }
 
 /** Only a plan for a cluster needs the clone's packages, for YAML. */
-function requirePlanner(name) {
+function requirePlanner(name, member = name) {
   made(inRoot('node_modules/yaml/package.json'), 'npm run pack');
-  return require(`./lib/connect/${name}`)[name];
+  return require(`./lib/connect/${name}`)[member];
+}
+
+async function askForAdministrators(reason, { yes }) {
+  const answer = yes
+    ? ''
+    : await ask(`${reason}\nWhich groups or users are administrators? `);
+  if (answer) return parseAdministrators(answer);
+  throw new Error(
+    `${reason} Add --administrators GROUP, a group in the catalog.`,
+  );
+}
+
+/** Returns the lines for the plan. Unless it must add somebody, a config that it can't edit doesn't stop an upgrade. */
+async function addAdministrators(app, options, named) {
+  const add = refs => requirePlanner('planAdministrators')(app, refs);
+  if (named) return add(named);
+  let file;
+  try {
+    file = requirePlanner('planAdministrators', 'findUnusableProvisioner')(app);
+    if (!file) return add([]);
+  } catch (error) {
+    return [`The administrators weren't checked. ${error.message}`];
+  }
+  return add(
+    await askForAdministrators(
+      `${file} has a provisioner, which only administrators can use.`,
+      options,
+    ),
+  );
 }
 
 /** The packages can be upgraded without a cluster, unless an option asks for one. */
@@ -288,16 +336,20 @@ function show([file, before, after], folder) {
   console.log(file.startsWith('app-config') ? maskSecrets(text) : text);
 }
 
-async function agreed() {
-  if (!process.stdin.isTTY) return false;
+/** Without a terminal, the answer is empty. */
+async function ask(question) {
+  if (!process.stdin.isTTY) return '';
   const terminal = createInterface({
     input: process.stdin,
     output: process.stdout,
   });
-  const answer = await terminal.question('Make these changes? (y/N) ');
+  const answer = await terminal.question(question);
   terminal.close();
-  return /^y(es)?$/i.test(answer.trim());
+  return answer.trim();
 }
+
+const agreed = async () =>
+  /^y(es)?$/i.test(await ask('Make these changes? (y/N) '));
 
 /** Copies into `vendor`, and removes the tarballs of an earlier version. */
 function copyAll(copies, folder) {
@@ -328,6 +380,10 @@ async function main() {
   }
   const request = parseRequest(values);
   const account = parseAccount(values);
+  const administrators =
+    values.administrators === undefined
+      ? undefined
+      : parseAdministrators(values.administrators);
   if (values['config-only'] && (values.modules !== undefined || values.example))
     throw new Error(
       "--config-only adds no packages, so it can't be used with --modules or --example.",
@@ -338,7 +394,15 @@ async function main() {
     : addPackages(app, values);
   let plan;
   if (request) plan = requirePlanner('planConnection')(app, request);
-  else plan = values.example ? planExample(app) : planAgents(app, values);
+  else
+    plan = values.example
+      ? planExample(app)
+      : await planAgents(app, values, administrators);
+  const notes = await addAdministrators(
+    app,
+    values,
+    plan.hasAdministrators ? undefined : administrators,
+  );
   const hasSecrets = plan.secretNames.length > 0;
   if (hasSecrets) app.protectSecrets();
 
@@ -351,7 +415,7 @@ async function main() {
         ', ',
       )}`,
     );
-  console.log(['', ...reasons, ...plan.lines, ''].join('\n'));
+  console.log(['', ...reasons, ...plan.lines, ...notes, ''].join('\n'));
   const writes = hasSecrets || changes.length + copies.length > 0;
   if (!writes && !plan.changesCluster) {
     console.log(
@@ -365,7 +429,7 @@ async function main() {
     console.log(
       'Nothing was written or applied. With --yes, there is no question.',
     );
-    if (request || account) process.exitCode = 1;
+    if (request || account || administrators) process.exitCode = 1;
     return;
   }
   if (plan.changesCluster) console.log('Applying the manifests…');

@@ -103,6 +103,8 @@ agentWorkloads:
       # To create environments from Backstage: docs/how-to/add-agents.md#add-agents-to-the-included-backstage.
       # provisioner: { tokenFile: /provisioner/token }
   namespaceSelector: agent-workloads.io/environment=true
+  # They can do in every namespace what its owner can, and also govern pipelines, manage environments and stop everything.
+  administrators: [group:default/platform]
   # The minimum approval requirements. Pipelines and workloads can only make them stricter.
   approvalFloor:
     threshold: '0.95'
@@ -118,8 +120,6 @@ agentWorkloads:
     # The default namespace for approval requests. If the variable is unset, each request must name its namespace.
     # It needs the pipeline `approvals`: kubectl apply -n NAMESPACE -f examples/approvals/pipeline.yaml
     namespace: ${AGENT_WORKLOADS_APPROVALS_NAMESPACE}
-    # Who is asked to approve new auto-approval rules. They need the permission agentworkload.pipeline.govern.
-    governors: [group:default/platform]
     maxOpenRequests: 100
     # Only tokens with this claim can approve or reject, which keeps MCP clients from deciding. This repository's image
     # adds the claim at sign-in. In your own image, the sign-in resolver must add it, or nobody can decide:

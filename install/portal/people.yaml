@@ -1,6 +1,6 @@
 # Backstage's users and groups. If you have many, import them from your directory instead:
 # https://backstage.io/docs/integrations/
-# The groups get the permissions below from the example permission policy in this repository's image.
+# app-config.yaml names the two groups below.
 apiVersion: backstage.io/v1alpha1
 kind: User
 metadata: { name: ada }
@@ -9,14 +9,14 @@ spec:
   profile: { displayName: Ada Example, email: ada@example.com }
   memberOf: [approvers, platform]
 ---
-# Members decide at gates that name no other approvers. They can launch workloads in every environment, and create pipelines.
+# Members decide at gates that name no other approvers.
 apiVersion: backstage.io/v1alpha1
 kind: Group
 metadata: { name: approvers, title: Approvers }
 spec: { type: team, children: [] }
 ---
-# Members can create and delete environments, change the gates and policies of pipelines, and use the emergency stop.
-# An environment's owners can launch workloads in it.
+# Members are administrators. They can create and delete environments, change the gates and policies of pipelines, and
+# stop everything.
 apiVersion: backstage.io/v1alpha1
 kind: Group
 metadata: { name: platform, title: Platform }

@@ -4,9 +4,9 @@ const { spawn } = require('node:child_process');
 /**
  * Runs a command in a terminal, and types the answer when the question appears. Returns all that a person saw.
  * @param {string} command A line for the shell.
- * @param {{ question: string, answer: string, cwd: string, env?: object }} options
+ * @param {{ question: string, answer: string, earlier?: Record<string, string>, cwd: string, env?: object }} options `earlier` has the answers to other questions.
  */
-function runInTerminal(command, { question, answer, cwd, env }) {
+function runInTerminal(command, { question, answer, earlier, cwd, env }) {
   const args =
     process.platform === 'linux'
       ? ['--quiet', '--return', '--command', command, '/dev/null']
@@ -14,10 +14,14 @@ function runInTerminal(command, { question, answer, cwd, env }) {
   const child = spawn('script', args, { cwd, env });
   let screen = '';
   child.stdout.setEncoding('utf8').on('data', text => {
-    const wasAsked = screen.includes(question);
+    const before = screen;
     screen += text;
-    if (!wasAsked && screen.includes(question))
-      child.stdin.write(`${answer}\n`);
+    for (const [asked, typed] of Object.entries({
+      ...earlier,
+      [question]: answer,
+    }))
+      if (!before.includes(asked) && screen.includes(asked))
+        child.stdin.write(`${typed}\n`);
   });
   return new Promise((resolve, reject) => {
     child.once('error', reject);

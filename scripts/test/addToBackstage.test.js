@@ -4,6 +4,7 @@ const fs = require('node:fs');
 const { tmpdir } = require('node:os');
 const { dirname, join } = require('node:path');
 const { afterEach, beforeEach, test } = require('node:test');
+const { parse } = require('yaml');
 const { PLUGIN } = require('../lib/adoption');
 const { root } = require('../lib/settings');
 const { runInTerminal } = require('../lib/terminal');
@@ -28,13 +29,21 @@ beforeEach(() => {
 afterEach(() => fs.rmSync(folder, { recursive: true }));
 
 const read = file => fs.readFileSync(join(folder, file), 'utf8');
+const readAdministrators = file =>
+  parse(read(file)).agentWorkloads.administrators;
 function add(answer, files = {}) {
   for (const [file, text] of Object.entries({ ...BACKSTAGE, ...files })) {
     fs.mkdirSync(dirname(join(folder, file)), { recursive: true });
     fs.writeFileSync(join(folder, file), text);
   }
   const command = `node scripts/add-to-backstage.js ${folder} --from registry`;
-  return runInTerminal(command, { question: '(y/N)', answer, cwd: root });
+  const earlier = { 'are administrators?': 'platform, user:ada' };
+  return runInTerminal(command, {
+    question: '(y/N)',
+    answer,
+    earlier,
+    cwd: root,
+  });
 }
 
 test('writes after a yes in a terminal, and names the address of this Backstage', async () => {
@@ -43,6 +52,16 @@ test('writes after a yes in a terminal, and names the address of this Backstage'
   assert.match(read('app-config.yaml'), /^agentWorkloads:/m);
   assert.match(screen, /http:\/\/localhost:3100\/agent-workloads\/setup/);
   assert.doesNotMatch(screen, /App\.tsx|its features/);
+});
+
+test('asks for the administrators of a new installation for agents', async () => {
+  await add('y', { 'app-config.yaml': 'auth: { providers: { guest: {} } }\n' });
+  const named = ['group:default/platform', 'user:default/ada'];
+  assert.deepEqual(readAdministrators('app-config.yaml'), named);
+  assert.deepEqual(readAdministrators('app-config.local.yaml'), [
+    ...named,
+    'user:development/guest',
+  ]);
 });
 
 test('its plan says why it forces a version, and which config it leaves to people', async () => {

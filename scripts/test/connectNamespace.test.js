@@ -21,6 +21,8 @@ const { inRoot } = require('../lib/settings');
 const PORTAL = 'agent-workloads-portal';
 const SYSTEM = 'agent-workloads-system';
 const CRD = 'agentworkloads.agent-workloads.io';
+const LOCAL = 'app-config.local.yaml';
+const GUEST = 'user:development/guest';
 const TOKEN = 'the-token-of-the-backend';
 const CONNECT = '--connect team-a --owner platform';
 const ENTRY = { namespace: 'team-a', owner: 'group:default/platform' };
@@ -829,3 +831,192 @@ for (const [name, config, message] of [
     write({ 'app-config.yaml': config });
     assertRefused(`${CONNECT} --approvers a --template drop --yes`, message);
   });
+
+test('--launchers sets who may launch the templates of its command', () => {
+  connect(
+    `${CONNECT} --approvers leads --template report:env --template backup`,
+  );
+  const flags = '--connect team-a --template report --template deploy';
+  assert.match(
+    connect(`${flags} --launchers sales,user:Ada`),
+    /add '\{owner\}' to --launchers/,
+  );
+  const launchers = ['group:default/sales', 'user:default/ada'];
+  const readTemplates = () => readSection().connectedNamespaces[0].templates;
+  assert.deepEqual(readTemplates(), [
+    { name: 'report', parameters: ['env'], launchers },
+    { name: 'backup' },
+    { name: 'deploy', launchers },
+  ]);
+  assert.match(connect(flags), /Nothing to change/);
+
+  write({
+    'app-config.yaml': read('app-config.yaml').replace(
+      'name: backup',
+      'backup',
+    ),
+  });
+  assert.doesNotMatch(
+    connect('--connect team-a --template report --launchers {owner},sales'),
+    /to --launchers/,
+  );
+  connect('--connect team-a --template backup --launchers *');
+  assert.deepEqual(readTemplates(), [
+    {
+      name: 'report',
+      parameters: ['env'],
+      launchers: ['{owner}', launchers[0]],
+    },
+    { name: 'backup', launchers: ['*'] },
+    { name: 'deploy', launchers },
+  ]);
+});
+
+test('refuses launchers that would have no effect, and malformed lists', () => {
+  for (const [flags, message] of [
+    ['--launchers sales', /--launchers needs --connect/],
+    [`${CONNECT} --approvers a --launchers sales`, /Add --template NAME/],
+    [`${CONNECT} --template report --launchers sales`, /Add --approvers/],
+    [
+      `${CONNECT} --approvers a --template report --launchers=`,
+      /--launchers must be a group or user/,
+    ],
+    [`${CONNECT} --administrators {owner}`, /--administrators must be a group/],
+    [`${CONNECT} --administrators=`, /--administrators must be a group/],
+    [`${CONNECT} --administrators ${GUEST}`, /also applies in production/],
+  ])
+    assertRefused(`${flags} --yes`, message);
+});
+
+const WITH_GUEST = `${CONFIG}auth:\n  providers:\n    guest: {}\n`;
+const [PLATFORM, SRE] = ['group:default/platform', 'group:default/sre'];
+/** The lists of the files that have one. */
+const readAdministrators = () =>
+  Object.fromEntries(
+    new AppFolder(folder).configFiles
+      .map(file => [file, parse(read(file))?.agentWorkloads?.administrators])
+      .filter(([, list]) => list),
+  );
+
+test('makes the plain guest an administrator, only in a file that Git and images leave out', () => {
+  write({ 'app-config.yaml': WITH_GUEST, '.dockerignore': '.git\n' });
+  assert.match(connect(CONNECT), /makes the guest an administrator/);
+  assert.deepEqual(readAdministrators(), { [LOCAL]: [GUEST] });
+  for (const file of ['.gitignore', '.dockerignore'])
+    assert.match(read(file), /^\*\.local\.yaml$/m);
+  const installed = snapshot();
+  for (const flags of [CONNECT, '--from=registry'])
+    assert.match(connect(flags), /Nothing to change/);
+
+  // As 0.8.0 left it.
+  write({ [LOCAL]: readConfigBlock('backend') });
+  connect('--from=registry');
+  assert.deepEqual(snapshot(), installed);
+
+  connect(AS_POD);
+  assert.deepEqual(readAdministrators(), { [LOCAL]: [GUEST] });
+});
+
+test('--administrators adds to the list of every file, and the local one hides nobody', () => {
+  write({ 'app-config.yaml': WITH_GUEST });
+  connect(`${CONNECT} --administrators platform`);
+  assert.deepEqual(readAdministrators(), {
+    'app-config.yaml': [PLATFORM],
+    [LOCAL]: [PLATFORM, GUEST],
+  });
+
+  write({
+    'app-config.yaml': read('app-config.yaml').replace(
+      `[${PLATFORM}]`,
+      `[${PLATFORM}, audit-script] # ask Ada`,
+    ),
+    [PRODUCTION]:
+      'agentWorkloads:\n  administrators:\n    - Group:default/Platform\n',
+  });
+  connect('--administrators sre,platform');
+  assert.deepEqual(readAdministrators(), {
+    'app-config.yaml': [PLATFORM, 'audit-script', SRE],
+    [LOCAL]: [PLATFORM, GUEST, SRE, 'audit-script'],
+    [PRODUCTION]: ['Group:default/Platform', SRE],
+  });
+  assert.match(read('app-config.yaml'), /# ask Ada/);
+  for (const flags of [CONNECT, '--administrators sre'])
+    assert.match(connect(flags), /Nothing to change/);
+});
+
+for (const [name, files] of Object.entries({
+  'has no guest': {},
+  'turns its guest off locally': {
+    'app-config.yaml': WITH_GUEST,
+    [LOCAL]: 'auth: { providers: { guest: null } }\n',
+  },
+  'signs its guest in as a user of the catalog': {
+    'app-config.yaml': WITH_GUEST,
+    [LOCAL]:
+      'auth: { providers: { guest: { userEntityRef: user:default/ada } } }\n',
+  },
+}))
+  test(`adds no local administrator to an app that ${name}`, () => {
+    write(files);
+    connect(`${CONNECT} --administrators *`);
+    assert.deepEqual(readAdministrators(), { 'app-config.yaml': ['*'] });
+  });
+
+test('keeps the guest out of a local config that Git tracks', t => {
+  if (!fs.existsSync(join(temporary, 'bin/git'))) {
+    t.skip('It needs Git');
+    return;
+  }
+  write({ 'app-config.yaml': WITH_GUEST, [LOCAL]: '# Shared\n' });
+  for (const args of [['init'], ['add', LOCAL]])
+    execFileSync('git', args, { cwd: folder, stdio: 'ignore' });
+  assert.match(connect(CONNECT), /Git tracks app-config\.local\.yaml/);
+  assert.deepEqual(readAdministrators(), {});
+});
+
+test('needs administrators for agents and for a provisioner, and the guest is not enough', () => {
+  write({ 'app-config.yaml': WITH_GUEST });
+  for (const flags of ['--from=registry', '--yes'])
+    assertRefused(flags, /environments.* Add --administrators GROUP/);
+
+  connect(CONNECT);
+  write({
+    'app-config.yaml': read('app-config.yaml').replace(
+      '- name: production\n',
+      '$&      provisioner: { tokenFile: /token }\n',
+    ),
+  });
+  for (const flags of [
+    '--from=registry',
+    '--yes',
+    `${CONNECT} --retry --approvers a --yes`,
+  ])
+    assertRefused(
+      flags,
+      /app-config\.yaml has a provisioner.* Add --administrators GROUP/,
+    );
+  connect('--administrators platform');
+  assert.deepEqual(readAdministrators(), {
+    'app-config.yaml': [PLATFORM],
+    [LOCAL]: [GUEST, PLATFORM],
+  });
+  assert.match(connect('--from=registry'), /Nothing to change/);
+});
+
+test("neither hides nor changes administrators that it can't edit", () => {
+  write({ 'app-config.yaml': WITH_GUEST });
+  connect(CONNECT);
+  const config = read('app-config.yaml');
+  write({
+    [LOCAL]: readConfigBlock('backend'),
+    'app-config.yaml': `${config}  administrators: { $include: people.yaml }\n`,
+  });
+  assert.match(connect('--from=registry'), /administrators weren't checked/);
+  assert.equal(read(LOCAL), readConfigBlock('backend'));
+  assertRefused('--administrators sre --yes', /from somewhere else/);
+
+  write({
+    'app-config.yaml': `${config}  administrators: &leads [${PLATFORM}]\n`,
+  });
+  assertRefused('--administrators sre --yes', /anchor or alias/);
+});

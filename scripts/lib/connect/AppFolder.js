@@ -77,10 +77,15 @@ class AppFolder {
     );
   }
 
+  /** @type {(file: string) => boolean} */
+  isTracked(file) {
+    const args = ['ls-files', '--error-unmatch', file];
+    return spawnSync('git', args, { cwd: this.path }).status === 0;
+  }
+
   /** Keeps the file of secrets out of Git and of images. */
   protectSecrets() {
-    const args = ['ls-files', '--error-unmatch', SECRETS_FILE];
-    if (spawnSync('git', args, { cwd: this.path }).status === 0)
+    if (this.isTracked(SECRETS_FILE))
       throw new Error(
         `Git tracks ${SECRETS_FILE}, which would get secrets. Run \`git rm --cached ${SECRETS_FILE}\`, and then this command again.`,
       );

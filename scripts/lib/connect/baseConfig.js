@@ -46,12 +46,14 @@ function buildBaseConfig({
 
 /**
  * Agents also store files, and can be auto-approved.
- * @type {(options: { kubeconfig: string, approvers: string }) => string}
+ * @type {(options: { kubeconfig: string, approvers: string, administrators: string[] }) => string}
  */
-const buildAgentConfig = options =>
-  buildBaseConfig(options).replace(
+const buildAgentConfig = ({ administrators, ...options }) =>
+  `${buildBaseConfig(options).replace(
     'approvalFloor: {',
     '$& opaPolicy: strict,',
-  ) + AGENT_FILES;
+  )}  administrators: [${administrators
+    .map(one => (one === '*' ? "'*'" : one))
+    .join(', ')}]\n${AGENT_FILES}`;
 
 module.exports = { buildAgentConfig, buildBaseConfig, readConfigBlock };

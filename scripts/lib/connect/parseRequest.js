@@ -2,6 +2,9 @@
 'use strict';
 const { PROVISIONER, SYSTEM_NAMESPACE } = require('./identity');
 
+/** Who Backstage's guest provider signs in, unless its config names another user. */
+const GUEST = 'user:development/guest';
+
 /**
  * @typedef {{ name: string, parameters?: string[] | '*' }} Template
  * @typedef {object} Request
@@ -9,6 +12,7 @@ const { PROVISIONER, SYSTEM_NAMESPACE } = require('./identity');
  * @property {string} [owner]
  * @property {string[]} [approvers]
  * @property {Template[]} templates
+ * @property {string[]} [launchers] Of each of these templates.
  * @property {boolean} retry
  * @property {string} [context]
  * @property {string} [kubeconfig]
@@ -26,6 +30,26 @@ function toEntityRef(flag, text) {
   throw new Error(
     `${flag} must be a group or user of the catalog, such as group:default/platform. It is "${text}".`,
   );
+}
+
+/** @type {(flag: string, text: string, keywords: string[]) => string[]} */
+const toEntityRefs = (flag, text, keywords) => [
+  ...new Set(
+    text
+      .split(',')
+      .map(one => one.trim())
+      .map(one => (keywords.includes(one) ? one : toEntityRef(flag, one))),
+  ),
+];
+
+/** @type {(text: string) => string[]} */
+function parseAdministrators(text) {
+  const refs = toEntityRefs('--administrators', text, ['*']);
+  if (refs.includes(GUEST))
+    throw new Error(
+      `--administrators also applies in production, so it can't have ${GUEST}. The script adds the guest to app-config.local.yaml by itself.`,
+    );
+  return refs;
 }
 
 /** @type {(text: string) => Template} */
@@ -66,7 +90,7 @@ function parseAccount({ 'service-account': text, kubeconfig, example }) {
 
 /**
  * Reads the flags for a connection. Undefined without `--connect`.
- * @param {{ connect?: string, owner?: string, approvers?: string, template?: string[], retry?: boolean, context?: string,
+ * @param {{ connect?: string, owner?: string, approvers?: string, template?: string[], launchers?: string, retry?: boolean, context?: string,
  *   kubeconfig?: string, example?: boolean, 'service-account'?: string }} flags
  * @returns {Request | undefined}
  */
@@ -77,7 +101,9 @@ function parseRequest(flags) {
       "--example has its own cluster, so it can't be used with --context.",
     );
   if (namespace === undefined) {
-    const stray = ['owner', 'template', 'retry'].find(name => name in flags);
+    const stray = ['owner', 'template', 'launchers', 'retry'].find(
+      name => name in flags,
+    );
     if (stray) throw new Error(`--${stray} needs --connect NAMESPACE.`);
     return undefined;
   }
@@ -89,6 +115,10 @@ function parseRequest(flags) {
     throw new Error(
       `--connect must be the name of one namespace. It is "${namespace}". For a pattern, see docs/how-to/connect-a-namespace.md#connect-many-namespaces.`,
     );
+  if (flags.launchers !== undefined && !flags.template)
+    throw new Error(
+      '--launchers applies to the templates of the same command. Add --template NAME for each.',
+    );
   return {
     namespace,
     owner: owner === undefined ? owner : toEntityRef('--owner', owner),
@@ -96,6 +126,10 @@ function parseRequest(flags) {
       ?.split(',')
       .map(ref => toEntityRef('--approvers', ref)),
     templates: (flags.template ?? []).map(toTemplate),
+    launchers:
+      flags.launchers === undefined
+        ? undefined
+        : toEntityRefs('--launchers', flags.launchers, ['*', '{owner}']),
     retry: flags.retry ?? false,
     context,
     kubeconfig,
@@ -103,4 +137,4 @@ function parseRequest(flags) {
   };
 }
 
-module.exports = { parseAccount, parseRequest };
+module.exports = { GUEST, parseAccount, parseAdministrators, parseRequest };

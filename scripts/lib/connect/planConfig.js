@@ -16,9 +16,10 @@ const { withConnection } = require('./withConnection');
  * @typedef {InstanceType<typeof import('./AppFolder').AppFolder>} AppFolder
  * @typedef {import('./parseRequest').Request} Request
  * @typedef {import('./clusterEntries').Cluster} Cluster
- * @typedef {{ namespace: string, cluster?: string, readOnly?: unknown }} Entry
+ * @typedef {{ namespace: string, cluster?: string, owner?: string, readOnly?: unknown }} Entry
  * @typedef {{ clusters?: Cluster[], connectedNamespaces?: Entry[] } & Record<string, unknown>} Section
- * @typedef {{ $include?: unknown, agentWorkloads?: Section, backend?: { database?: { connection?: unknown } } }} Config
+ * @typedef {{ $include?: unknown, agentWorkloads?: Section, backend?: { database?: { connection?: unknown } },
+ *   auth?: { providers?: { guest?: { userEntityRef?: unknown } | null } } }} Config
  */
 
 const MAIN = 'app-config.yaml';
@@ -227,10 +228,17 @@ function planConfig(app, request, kubectl) {
     }),
   );
 
+  /** @type {(launcher: string) => boolean} */
+  const isForOwner = launcher =>
+    ['*', '{owner}', request.owner ?? entry?.owner].includes(launcher);
   const notes = otherLists.map(
     other =>
       `${other} has its own connectedNamespaces. Copy the entry from ${file} if you need it there.`,
   );
+  if (request.launchers && !request.launchers.some(isForOwner))
+    notes.push(
+      "Only the launchers can launch these templates. To let the owner launch them too, add '{owner}' to --launchers.",
+    );
   if (!found)
     notes.push(
       `This adds the cluster ${cluster.name}. If the config already has it at another address, answer no, and leave out --context.`,
@@ -255,10 +263,12 @@ function planConfig(app, request, kubectl) {
 
 module.exports = {
   LOCAL,
+  MAIN,
   PRODUCTION,
   assertEditable,
   listFilesWith,
   planConfig,
   readClusters,
+  readConfig,
   readSectionWith,
 };

@@ -28,7 +28,7 @@ function sharesValues(entry) {
  */
 const withConnection = (text, request, { index, cluster }) =>
   editSection(text, 'agentWorkloads', document => {
-    const { namespace, owner, approvers, templates } = request;
+    const { namespace, owner, approvers, templates, launchers } = request;
     /** @type {(value: unknown) => unknown} */
     const toNode = value => {
       const node = document.createNode(value);
@@ -76,16 +76,19 @@ const withConnection = (text, request, { index, cluster }) =>
       if (entry.has('showAllRuns')) entry.delete('readOnly');
       else if (isScalar(pair?.key)) pair.key.value = 'showAllRuns';
     }
-    for (const template of templates) {
+    for (const named of templates) {
+      const template = { ...named, launchers };
       /** @type {Array<string | { name: string }>} */
       const listed = entry.toJSON().templates ?? [];
       const at = listed.findIndex(
         one => (typeof one === 'string' ? one : one.name) === template.name,
       );
       if (at < 0) append([...path, 'templates'], template);
-      else if (typeof listed[at] !== 'string')
+      else if (typeof listed[at] !== 'string') {
         set([...path, 'templates', at, 'parameters'], template.parameters);
-      else if (template.parameters) set([...path, 'templates', at], template);
+        set([...path, 'templates', at, 'launchers'], launchers);
+      } else if (template.parameters || launchers)
+        set([...path, 'templates', at], template);
     }
   });
 
