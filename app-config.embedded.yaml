@@ -16,10 +16,22 @@ agentWorkloads:
       showAllRuns: true
       operators: ['{owner}']
       templates:
-        - { name: plan-and-apply, parameters: [stack] }
-        - { name: release, parameters: [version] }
-        - { name: sales-report, parameters: [env, month, fail-first-try] }
-        - { name: smoke-test, parameters: '*' }
+        - name: plan-and-apply
+          parameters: [stack]
+          # Without this list, only the owner could launch the template.
+          launchers:
+            &launchers [
+              '{owner}',
+              group:default/market-research,
+              group:default/approvers,
+            ]
+        - { name: release, parameters: [version], launchers: *launchers }
+        - {
+            name: sales-report,
+            parameters: [env, month, fail-first-try],
+            launchers: *launchers,
+          }
+        - { name: smoke-test, parameters: '*', launchers: *launchers }
       approvalRules:
         - name: production
           match:

@@ -154,11 +154,13 @@ mcpActions:
           - id: agent-workloads:withdraw-approval
 
 agentWorkloads:
+  # They create and remove environments, govern pipelines, and may do what an owner may in every namespace.
+  administrators: [group:default/platform]
   clusters:
     - name: embedded
       kubeconfig: ${AGENT_WORKLOADS_DATA_DIR:-../../.agent-workloads}/kubeconfig
       context: embedded
-      # The service account that creates environments for users who have the permission.
+      # The service account that creates environments for the administrators.
       provisioner:
         kubeconfig: ${AGENT_WORKLOADS_DATA_DIR:-../../.agent-workloads}/kubeconfig
         context: embedded
@@ -210,8 +212,6 @@ agentWorkloads:
   approvals:
     cluster: embedded
     namespace: agent-workloads-demo
-    # Who is asked to approve new auto-approval rules. They need the permission agentworkload.pipeline.govern.
-    governors: [group:default/platform]
     maxOpenRequests: 100
     # The sign-in resolvers in packages/backend add this claim. The tokens of MCP clients lack it, so they can't decide.
     requiredClaim: interactive

@@ -5,7 +5,6 @@ import { developmentAuthModule } from './auth/developmentAuthModule';
 import { ownAddressOnly } from './auth/ownAddressOnly';
 import { localDefinitionModule } from './catalog/localDefinitionModule';
 import { docsModule } from './docs/docsModule';
-import { examplePermissionModule } from './permissions/examplePermissionModule';
 import { serveMetrics } from './serveMetrics';
 import { startupLock } from './startupLock';
 
@@ -45,7 +44,9 @@ backend.add(import('@backstage/plugin-techdocs-backend'));
 backend.add(docsModule);
 
 backend.add(import('@backstage/plugin-permission-backend'));
-backend.add(examplePermissionModule);
+backend.add(
+  import('@backstage/plugin-permission-backend-module-allow-all-policy'),
+);
 
 backend.add(import('@backstage/plugin-search-backend'));
 backend.add(import('@backstage/plugin-search-backend-module-pg'));

@@ -1,6 +1,9 @@
 import { Readable } from 'node:stream';
 import type { AuthService } from '@backstage/backend-plugin-api';
-import type { DocumentCollatorFactory } from '@backstage/plugin-search-common';
+import type {
+  DocumentCollatorFactory,
+  IndexableDocument,
+} from '@backstage/plugin-search-common';
 import {
   agentWorkloadReadPermission,
   PLUGIN_ID,
@@ -24,9 +27,16 @@ interface Options {
   auth: AuthService;
 }
 
+/** Backstage keeps the previous index if the new one is empty, and that one may have runs that are private by now. */
+const LIST_DOCUMENT: IndexableDocument = {
+  title: 'Runs',
+  text: 'Runs',
+  location: '/agent-workloads',
+};
+
 /**
- * Makes search documents of all live workloads, and of the newest removed ones in the archive. Reads page by page, with
- * the search plugin's own credentials.
+ * Makes search documents of the live workloads, and of the newest removed ones in the archive. Reads page by page, with
+ * the search plugin's own credentials, for which the backend lists only the runs that every user may see.
  */
 export class WorkloadCollatorFactory implements DocumentCollatorFactory {
   readonly type = 'agent-workload';
@@ -41,7 +51,16 @@ export class WorkloadCollatorFactory implements DocumentCollatorFactory {
   }
 
   async getCollator(): Promise<Readable> {
-    return Readable.from(this.#documents());
+    return Readable.from(this.#nonEmptyDocuments());
+  }
+
+  async *#nonEmptyDocuments(): AsyncGenerator<IndexableDocument> {
+    let isEmpty = true;
+    for await (const document of this.#documents()) {
+      isEmpty = false;
+      yield document;
+    }
+    if (isEmpty) yield LIST_DOCUMENT;
   }
 
   async *#documents(): AsyncGenerator<WorkloadDocument> {

@@ -14,12 +14,8 @@ import {
   type NamespaceState,
   type StateName,
 } from './__testUtils__/namespaceStates';
-import {
-  ADA,
-  GRACE,
-  startBusyPortal,
-  type BusyPortal,
-} from './__testUtils__/startBusyPortal';
+import { prepareCall } from './__testUtils__/prepareCall';
+import { ADA, GRACE, startBusyPortal } from './__testUtils__/startBusyPortal';
 import type { Call } from './__testUtils__/startPortal';
 
 const OPERATIONS = listOperations();
@@ -43,13 +39,6 @@ const FALSE_CLAIMS: Partial<Record<StateName, RegExp>> = {
 };
 /** Their requests change the portal, so each needs a new one. */
 const CHANGING = ['changeRule', 'retryRun'];
-/** In a connected namespace, the calls that would prepare these requests are refused too. */
-const REFUSED_BODIES: Record<string, object> = {
-  putPolicy: { text: '', tests: '', version: '' },
-  confirmPolicy: { version: '' },
-  changeRule: { rule: 'small-amounts', change: 'keep' },
-  takeOffer: { workflowUid: 'a', nodeId: 'a', actionId: 'a', id: 'a' },
-};
 
 it('has a rule for each operation that names a namespace', () => {
   expect(
@@ -62,30 +51,15 @@ it('has a rule for each operation that names a namespace', () => {
   );
 });
 
-/** The request of the operation's access rule, for an object in `demo`. */
-async function prepare(
-  portal: BusyPortal,
-  { id }: Operation,
-  { connection }: NamespaceState,
-): Promise<Call> {
-  if (/CronWorkflow|Job/.test(id))
-    return { path: { kind: 'CronWorkflow', name: 'backup' } };
-  if (connection && id in REFUSED_BODIES)
-    return { path: { name: 'refunds' }, body: REFUSED_BODIES[id] };
-  const { request = {} } = ACCESS_RULES[id] ?? {};
-  const call = typeof request === 'function' ? await request(portal) : request;
-  // A connected namespace has no proposals.
-  return connection && id === 'getProposal'
-    ? { path: { ...call.path, digest: `sha256:${'0'.repeat(64)}` } }
-    : call;
-}
-
 /** Prepares the requests while the namespace still works, and then puts it into its state. */
 async function start(state: NamespaceState, operations: Operation[]) {
   const portal = await startBusyPortal(engines, state.connection);
   const calls = new Map<Operation, Call>();
   for (const operation of operations)
-    calls.set(operation, await prepare(portal, operation, state));
+    calls.set(
+      operation,
+      await prepareCall(portal, operation, state.connection),
+    );
   state.enter?.(portal.store);
   const send = (operation: Operation, permissions = allowIf(() => true)) =>
     portal.send(operation, calls.get(operation) ?? {}, {

@@ -7240,6 +7240,10 @@ export const spec = {
             "type": "boolean",
             "description": "Whether the caller may launch at least one pipeline in the environment."
           },
+          "launchRefusal": {
+            "type": "string",
+            "description": "Why the caller may launch nothing there, and whom to ask. Set if `mayLaunch` is false."
+          },
           "mayChange": {
             "type": "boolean",
             "description": "Whether the caller may change and test the environment. Returned only by `GET /environments`."
@@ -7523,6 +7527,14 @@ export const spec = {
               "checks"
             ],
             "properties": {
+              "changeRefusal": {
+                "type": "string",
+                "description": "Why the caller may not change the environment, and whom to ask. Absent if they may."
+              },
+              "removeRefusal": {
+                "type": "string",
+                "description": "Why the caller may not remove the environment, and whom to ask. Absent if they may."
+              },
               "limits": {
                 "type": "object",
                 "description": "The environment's resource quotas and their usage, by resource, such as `cpu` or `memory`. Empty if there are none, or if the backend could not read them.",
@@ -7851,9 +7863,13 @@ export const spec = {
             },
             "description": "Kubernetes objects that the environment needs, but that were deleted from the cluster, such as `NetworkPolicy default-deny`. Submitting the environment's edit form recreates them."
           },
+          "refusal": {
+            "type": "string",
+            "description": "Who may change a pipeline that is `locked`, or its `lockedFields` and `cappedFields`."
+          },
           "locked": {
             "type": "boolean",
-            "description": "True if the caller may not edit the pipeline, which requires being its author, belonging to its owner, or having `agentworkload.pipeline.govern`. Absent if a GitOps tool manages it."
+            "description": "True if the caller may not edit the pipeline, which requires being its author, belonging to its owner, or being an administrator with `agentworkload.pipeline.govern`. Absent if a GitOps tool manages it."
           },
           "lockedFields": {
             "type": "array",
@@ -9290,6 +9306,14 @@ export const spec = {
           "refusals"
         ],
         "properties": {
+          "emergencyStopScope": {
+            "type": "string",
+            "enum": [
+              "namespace",
+              "pipeline"
+            ],
+            "description": "The widest scope around this run, short of everything, for which the caller may start an emergency stop. Absent if there is none."
+          },
           "specDigest": {
             "type": "string",
             "description": "A digest of the workload spec that a rerun would use. Send it as `specDigest` to `runAgain`, which refuses the rerun if the spec has changed in the meantime."
@@ -12433,6 +12457,10 @@ export const spec = {
           "mayEdit": {
             "type": "boolean",
             "description": "Whether the caller may change the pipeline's policy."
+          },
+          "editRefusal": {
+            "type": "string",
+            "description": "Why the caller may not change the policy, and whom to ask. Set if `mayEdit` is false."
           },
           "changes": {
             "type": "array",

@@ -1931,6 +1931,7 @@ components:
         pipelines: { type: array, items: { type: string }, description: The names of the pipelines in the environment's namespace. Cluster-wide pipelines aren't included. }
         launchers: { type: array, items: { type: string }, description: "Who may launch the environment's pipelines besides its owner, from the annotation `agent-workloads.io/launchers`. Each entry is the entity ref of a user or group, `*` for every signed-in user, or the subject of a service. Absent if there are none." }
         mayLaunch: { type: boolean, description: Whether the caller may launch at least one pipeline in the environment. }
+        launchRefusal: { type: string, description: 'Why the caller may launch nothing there, and whom to ask. Set if `mayLaunch` is false.' }
         mayChange: { type: boolean, description: Whether the caller may change and test the environment. Returned only by `GET /environments`. }
         readSecrets: { type: array, items: { type: string }, description: "The names of the Secrets that pipelines may use before a gate, except those of the environment's services and of Git. Absent if there are none." }
         mayAddPipeline: { type: boolean, description: Whether the caller may add a pipeline to the environment. Returned only by `GET /environments`. }
@@ -2022,6 +2023,8 @@ components:
         - type: object
           required: [checks]
           properties:
+            changeRefusal: { type: string, description: 'Why the caller may not change the environment, and whom to ask. Absent if they may.' }
+            removeRefusal: { type: string, description: 'Why the caller may not remove the environment, and whom to ask. Absent if they may.' }
             limits: { type: object, description: "The environment's resource quotas and their usage, by resource, such as `cpu` or `memory`. Empty if there are none, or if the backend could not read them.", additionalProperties: { $ref: '#/components/schemas/EnvironmentLimit' } }
             version: { type: string, enum: [current, older], description: '`current` if the environment is up to date. `older` if it needs an update, for the reasons in `outdated`. Absent while that is unknown.' }
             content: { $ref: '#/components/schemas/EnvironmentContent' }
@@ -2105,7 +2108,8 @@ components:
         emptySecrets: { type: array, items: { type: string }, description: "The Secrets of an environment that came from its manifests, which have no values." }
         needsReview: { type: array, items: { type: string }, description: "Why a person must review this update in the form, as text for display. If there are any reasons, a task with the parameter `unattended` refuses it." }
         missing: { type: array, items: { type: string }, description: "Kubernetes objects that the environment needs, but that were deleted from the cluster, such as `NetworkPolicy default-deny`. Submitting the environment's edit form recreates them." }
-        locked: { type: boolean, description: 'True if the caller may not edit the pipeline, which requires being its author, belonging to its owner, or having `agentworkload.pipeline.govern`. Absent if a GitOps tool manages it.' }
+        refusal: { type: string, description: 'Who may change a pipeline that is `locked`, or its `lockedFields` and `cappedFields`.' }
+        locked: { type: boolean, description: 'True if the caller may not edit the pipeline, which requires being its author, belonging to its owner, or being an administrator with `agentworkload.pipeline.govern`. Absent if a GitOps tool manages it.' }
         lockedFields: { type: array, items: { type: string }, description: "The fields of a pipeline's edit form that the caller may not change without `agentworkload.pipeline.govern`, such as `approvers`. Show them as read-only." }
         cappedFields: { type: array, items: { type: string }, description: "The budget fields of a pipeline's edit form, such as `monthUsd`, that the caller may lower but not raise or clear without `agentworkload.pipeline.govern`." }
     EnvironmentRemoval:
@@ -2507,6 +2511,7 @@ components:
       description: The reasons why the caller can't rerun, stop or delete a workload, and how the spec of a rerun would differ. Absent for earlier attempts, in the response to a launch, and for archived workloads, except outside runs in a namespace with `operators`.
       required: [specDigest, specChanges, refusals]
       properties:
+        emergencyStopScope: { type: string, enum: [namespace, pipeline], description: 'The widest scope around this run, short of everything, for which the caller may start an emergency stop. Absent if there is none.' }
         specDigest: { type: string, description: 'A digest of the workload spec that a rerun would use. Send it as `specDigest` to `runAgain`, which refuses the rerun if the spec has changed in the meantime.' }
         specChanges: { type: object, additionalProperties: true, description: "The fields of the `AgentWorkload`'s spec that were edited since its latest attempt began. A rerun uses the edited values, so show them to the user first." }
         sendBackProblem: { type: string, description: "Present while a gate is open, if the run can't be sent back because its values no longer fit the pipeline." }
@@ -3401,6 +3406,7 @@ components:
                   isError: { type: boolean, description: True if OPA can't compile the policy. }
         warnings: &policyWarnings { type: array, description: 'Parts of the policy that fail or have no effect, such as an invalid pattern or an unused rule. Testing a draft also reports the errors from evaluating past gates.', items: { type: string } }
         mayEdit: { type: boolean, description: Whether the caller may change the pipeline's policy. }
+        editRefusal: { type: string, description: 'Why the caller may not change the policy, and whom to ask. Set if `mayEdit` is false.' }
         changes:
           type: array
           description: The most recent versions of the policy that were saved through Backstage, newest first.

@@ -69,6 +69,8 @@ export function createTestBackend(
           },
         ],
         integrity: { key: TEST_KEY },
+        // Only the permission policy limits callers, unless a test names other administrators.
+        administrators: ['*', 'external:test-service'],
         ...options.config,
       },
     }),

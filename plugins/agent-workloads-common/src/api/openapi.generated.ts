@@ -2256,6 +2256,8 @@ export interface components {
             launchers?: string[];
             /** @description Whether the caller may launch at least one pipeline in the environment. */
             mayLaunch: boolean;
+            /** @description Why the caller may launch nothing there, and whom to ask. Set if `mayLaunch` is false. */
+            launchRefusal?: string;
             /** @description Whether the caller may change and test the environment. Returned only by `GET /environments`. */
             mayChange?: boolean;
             /** @description The names of the Secrets that pipelines may use before a gate, except those of the environment's services and of Git. Absent if there are none. */
@@ -2361,6 +2363,10 @@ export interface components {
         };
         /** @description An environment with its quotas, health checks and current contents. */
         EnvironmentDetail: components["schemas"]["Environment"] & {
+            /** @description Why the caller may not change the environment, and whom to ask. Absent if they may. */
+            changeRefusal?: string;
+            /** @description Why the caller may not remove the environment, and whom to ask. Absent if they may. */
+            removeRefusal?: string;
             /** @description The environment's resource quotas and their usage, by resource, such as `cpu` or `memory`. Empty if there are none, or if the backend could not read them. */
             limits?: {
                 [key: string]: components["schemas"]["EnvironmentLimit"];
@@ -2483,7 +2489,9 @@ export interface components {
             needsReview?: string[];
             /** @description Kubernetes objects that the environment needs, but that were deleted from the cluster, such as `NetworkPolicy default-deny`. Submitting the environment's edit form recreates them. */
             missing?: string[];
-            /** @description True if the caller may not edit the pipeline, which requires being its author, belonging to its owner, or having `agentworkload.pipeline.govern`. Absent if a GitOps tool manages it. */
+            /** @description Who may change a pipeline that is `locked`, or its `lockedFields` and `cappedFields`. */
+            refusal?: string;
+            /** @description True if the caller may not edit the pipeline, which requires being its author, belonging to its owner, or being an administrator with `agentworkload.pipeline.govern`. Absent if a GitOps tool manages it. */
             locked?: boolean;
             /** @description The fields of a pipeline's edit form that the caller may not change without `agentworkload.pipeline.govern`, such as `approvers`. Show them as read-only. */
             lockedFields?: string[];
@@ -3066,6 +3074,11 @@ export interface components {
         };
         /** @description The reasons why the caller can't rerun, stop or delete a workload, and how the spec of a rerun would differ. Absent for earlier attempts, in the response to a launch, and for archived workloads, except outside runs in a namespace with `operators`. */
         RunControls: {
+            /**
+             * @description The widest scope around this run, short of everything, for which the caller may start an emergency stop. Absent if there is none.
+             * @enum {string}
+             */
+            emergencyStopScope?: "namespace" | "pipeline";
             /** @description A digest of the workload spec that a rerun would use. Send it as `specDigest` to `runAgain`, which refuses the rerun if the spec has changed in the meantime. */
             specDigest: string;
             /** @description The fields of the `AgentWorkload`'s spec that were edited since its latest attempt began. A rerun uses the edited values, so show them to the user first. */
@@ -4283,6 +4296,8 @@ export interface components {
             warnings?: string[];
             /** @description Whether the caller may change the pipeline's policy. */
             mayEdit: boolean;
+            /** @description Why the caller may not change the policy, and whom to ask. Set if `mayEdit` is false. */
+            editRefusal?: string;
             /** @description The most recent versions of the policy that were saved through Backstage, newest first. */
             changes: {
                 /**

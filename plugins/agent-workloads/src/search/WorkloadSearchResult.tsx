@@ -70,17 +70,19 @@ function Item(props: WorkloadSearchResultProps & { result: WorkloadDocument }) {
             highlight={highlight}
           />
         </Link>
-        <div className={classes.quiet}>
-          {state && <StateLabel run={{ ...result, state }} />}{' '}
-          <HighlightedText
-            field="title"
-            text={result.title}
-            highlight={highlight}
-          />
-          {' · '}
-          {t('search.where', { pipeline, namespace, cluster })}
-          {owner && ` · ${owner}`}
-        </div>
+        {namespace && (
+          <div className={classes.quiet}>
+            {state && <StateLabel run={{ ...result, state }} />}{' '}
+            <HighlightedText
+              field="title"
+              text={result.title}
+              highlight={highlight}
+            />
+            {' · '}
+            {t('search.where', { pipeline, namespace, cluster })}
+            {owner && ` · ${owner}`}
+          </div>
+        )}
       </div>
     </div>
   );

@@ -3,13 +3,20 @@ import type {
   PolicyReason,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import type {
-  GateLink,
-  WorkloadGate,
+import {
+  isRequestId,
+  type GateLink,
+  type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
 import { computeDigest } from '../domain/digest';
 import type { IsolatedSteps } from '../domain/pipeline/network/isolation';
+import { isUserOrGroup } from '../domain/pipeline/connected/launchers';
+import {
+  listAskedApprovers,
+  type PrivateKind,
+} from '../domain/workload/runReaders';
+import { toReadersColumn } from '../storage/history/readersColumn';
 import { toStorableRow } from '../storage/history/storable';
 import type { PipelineKey } from './findPolicy';
 
@@ -69,6 +76,23 @@ export function toGateLink({
   };
 }
 
+/** The facts that decide who may read an ended gate. Those who decided include the approvers of an escalation. */
+export function readGateAccess({ input, by }: GateEvaluation): {
+  owner?: string;
+  requester?: string;
+  readers: string[];
+  privateKind?: PrivateKind;
+} {
+  const { workload, requester, gate } = input;
+  const deciders = by.filter(isUserOrGroup).map(ref => ref.toLowerCase());
+  return {
+    owner: workload.owner,
+    requester,
+    readers: [...listAskedApprovers(gate), ...deciders],
+    ...(isRequestId(workload.name) && { privateKind: 'request' }),
+  };
+}
+
 export interface GateEvaluationRow {
   workflow_uid: string;
   node_id: string;
@@ -82,6 +106,10 @@ export interface GateEvaluationRow {
   by_policy: boolean;
   approvers: string;
   rule: string;
+  owner: string | null;
+  requester: string | null;
+  readers: string | null;
+  private_kind: PrivateKind | null;
   record: string;
   traits: string | null;
 }
@@ -461,6 +489,7 @@ function toRow(
 ): GateEvaluationRow {
   const decision = evaluation.answers ? 'Answered' : evaluation.outcome;
   const outcome = evaluation.isBypassed ? 'Bypassed' : decision;
+  const { owner, requester, readers, privateKind } = readGateAccess(evaluation);
   return toStorableRow({
     workflow_uid: evaluation.workflowUid,
     node_id: evaluation.nodeId,
@@ -477,6 +506,10 @@ function toRow(
     by_policy: evaluation.byPolicy,
     approvers: (evaluation.input.gate.terms.approvers ?? []).join(', '),
     rule: evaluation.rule,
+    owner: owner?.toLowerCase() ?? null,
+    requester: requester?.toLowerCase() ?? null,
+    readers: toReadersColumn(readers),
+    private_kind: privateKind ?? null,
     record: JSON.stringify(evaluation),
     traits: traits?.join(' ') ?? null,
   });

@@ -16,6 +16,7 @@ import {
   getRunCreationTime,
 } from '../domain/workload/externalRun';
 import { listCalledTemplates } from '../domain/argo/nodes/listCalledTemplates';
+import { listServiceReaders } from '../domain/workload/runReaders';
 import { readTrigger } from '../domain/run/triggerLabels';
 
 /**
@@ -47,6 +48,7 @@ export function buildAttemptRecord(
   // The sealed lineage is gone with the Workflow.
   const lineage = observed.lineage ?? previous?.lineage;
   const authors = listAttemptAuthors({ metadata, status }, lineage ?? previous);
+  const readers = listServiceReaders(metadata);
   return {
     cluster: observed.cluster,
     clusterUid: observed.seals.scope.clusterUid,
@@ -60,6 +62,7 @@ export function buildAttemptRecord(
         ? observed.requester.by
         : previous?.requester,
     ...(authors.length > 0 && { authors }),
+    ...(readers.length > 0 && { readers }),
     lineage,
     target: observed.target?.entityRef ?? previous?.target,
     repository: observed.target?.repository ?? previous?.repository,

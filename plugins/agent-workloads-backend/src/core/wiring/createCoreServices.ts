@@ -10,6 +10,7 @@ import { LiveWorkloads } from '../api/workloads/LiveWorkloads';
 import { GroupMembership } from '../api/gates/GroupMembership';
 import { withReadAuthCache } from '../api/permissions/withReadAuthCache';
 import { createPermissions } from '../api/permissions/createPermissions';
+import { RoleResolver } from '../api/permissions/roles/RoleResolver';
 import { loadResources } from '../api/workloads/loadResources';
 import { ApproverValidator } from '../api/workloads/ApproverValidator';
 import { AttemptReader } from '../api/workloads/AttemptReader';
@@ -105,17 +106,20 @@ export function createCoreServices(
   const liveWorkloads = new LiveWorkloads(base);
   const members = new GroupMembership(base);
   const cachedAuth = withReadAuthCache(base);
+  const roles = new RoleResolver({ ...base, ...cachedAuth, members });
   const authorized = {
     ...base,
     ...cachedAuth,
     ...createPermissions({
       ...base,
       ...cachedAuth,
+      roles,
       clusters,
       loadWorkloads: refs => loadResources(refs, { liveWorkloads, history }),
     }),
     liveWorkloads,
     members,
+    roles,
     pipelineChecks,
     relatedWorkloadSources,
     defaultsSources,

@@ -169,18 +169,26 @@ export class BatchStore {
     });
   }
 
-  /** The user's own batches, and those that match `others`. */
+  /** The user's own batches, and those that match `others` or have a run that does. */
   async list(
     createdBy: string,
     { cursor, limit = 25 }: { cursor?: string; limit?: number },
     others: HistoryFilter = { anyOf: [] },
   ): Promise<{ items: BatchRecord[]; nextCursor?: string }> {
+    const runs = this.#db('attempts')
+      .where('batch', this.#db.ref('batches.id'))
+      .where({ newest: true });
+    applyFilter(runs, others);
     const query = this.#db<Row>('batches').where(row =>
       row
         .where({ created_by: createdBy })
         .orWhere(other =>
-          applyFilter(other, narrowFilter(others, SCOPE_COLUMNS)),
-        ),
+          applyFilter(
+            other,
+            narrowFilter(others, SCOPE_COLUMNS, 'environment'),
+          ),
+        )
+        .orWhereExists(runs),
     );
     const from = decodeCursor(cursor, NEWEST_FIRST);
     if (from)

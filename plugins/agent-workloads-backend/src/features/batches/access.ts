@@ -7,6 +7,10 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { WorkloadResource } from '../../core/api/permissions/resource';
 import {
+  describeLaunch,
+  findLaunchRefusal,
+} from '../../core/api/workloads/assertLauncher';
+import {
   VIEW_PERMISSIONS,
   type CallerWith,
 } from '../../core/api/workloads/CallerResolver';
@@ -24,6 +28,7 @@ const PERMISSIONS = {
 export interface VisibleTarget extends TargetProgress {
   /** What the caller's permissions allow, whatever the target's state. */
   may: Record<'run' | 'stop' | 'remind' | 'copy', boolean>;
+  findRefusal(action: 'run' | 'stop'): string | undefined;
 }
 
 export interface VisibleBatch {
@@ -52,7 +57,10 @@ export async function readVisibleBatch(
   });
   const user = caller.person?.userEntityRef;
   const isCreator = batch.createdBy === user;
-  const mayCreate = user !== undefined && create.includes(batch.launch);
+  const scope = { ...batch.launch, template: batch.launch.pipeline };
+  const launchRefusal = create.findRefusal(scope, describeLaunch(scope));
+  const mayCreate = user !== undefined && !launchRefusal;
+  const mayRepeat = !findLaunchRefusal(caller.roles, scope);
   const targets = (await reader.readProgress(batch)).flatMap(status => {
     const resource = status.run?.resource ?? getPlannedResource(batch, status);
     const isReadable = caller.readable.includes(resource);
@@ -62,14 +70,22 @@ export async function readVisibleBatch(
     // A new workload in place of a deleted one also runs the target again.
     const mayLaunch = mayCreate && (mayContinue || !status.target.uid);
     const may = {
-      run: status.run && !status.run.archived ? has('rerun') : mayLaunch,
+      run:
+        status.run && !status.run.archived
+          ? has('rerun') && mayRepeat
+          : mayLaunch,
       stop: has('stop'),
       remind:
         isReadable &&
         (mayContinue || (user !== undefined && resource.requester === user)),
       copy: mayContinue,
     };
-    return isCreator || isReadable ? { ...status, may } : [];
+    const findRefusal = (action: 'run' | 'stop') =>
+      action === 'stop'
+        ? caller.stop.findRefusal(resource, 'stop these runs')
+        : caller.rerun.findRefusal(resource, 'repeat these runs') ??
+          launchRefusal;
+    return isCreator || isReadable ? { ...status, may, findRefusal } : [];
   });
   if (targets.length === 0) throw notFound();
   return { batch, caller, isCreator, targets };
@@ -80,6 +96,14 @@ function getPlannedResource(
   { launch, createdBy }: BatchRecord,
   { target: { name } }: TargetProgress,
 ): WorkloadResource {
-  const { cluster, namespace, owner = createdBy } = launch;
-  return { cluster, namespace, name, owner, requester: createdBy };
+  const { cluster, namespace, pipeline, owner = createdBy } = launch;
+  return {
+    cluster,
+    namespace,
+    name,
+    owner,
+    requester: createdBy,
+    pipeline: pipeline.name,
+    privateKind: 'environment',
+  };
 }

@@ -95,9 +95,7 @@ function keepPermitted(
   const permitted = targets.filter(({ may }) => isCreator || may[action]);
   if (targets.length > 0 && permitted.length === 0)
     throw new NotAllowedError(
-      action === 'stop'
-        ? 'You need the permission agentworkload.stop for these targets'
-        : 'You need the permission agentworkload.create to launch a target, and agentworkload.rerun to run it again',
+      targets[0]?.findRefusal(action) ?? 'Only users can control a batch',
     );
   return permitted;
 }

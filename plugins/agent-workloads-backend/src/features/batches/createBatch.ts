@@ -28,7 +28,8 @@ export async function createBatch(
   await namespacePermissions.assertAllowed(
     context.credentials,
     agentWorkloadCreatePermission,
-    [request.launch],
+    [{ cluster, namespace, template: pipeline }],
+    `launch ${pipeline.name}`,
   );
   requireEnvironment(store, namespace, 'launch batches');
   const createdBy = context.credentials.principal.userEntityRef;

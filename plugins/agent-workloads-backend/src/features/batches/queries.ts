@@ -49,7 +49,7 @@ export async function listBatches(
   const page = await reader.store.list(
     credentials.principal.userEntityRef,
     query,
-    allowed && (allowed.readable.filter ?? { allOf: [] }),
+    allowed && (allowed.readable.getFilter() ?? { allOf: [] }),
   );
   return { ...page, items: page.items.map(toBatchSummary) };
 }

@@ -20,7 +20,8 @@ import {
   CONTENT_PERMISSIONS,
   type ContentAccess,
 } from '../../core/api/masking/disclosure';
-import type { AllowedNamespaces } from '../../core/api/permissions/NamespacePermissions';
+import type { AuthorizeOptions } from '../../core/api/permissions/authorizeBatch';
+import type { NamespaceDecision } from '../../core/api/permissions/NamespacePermissions';
 import {
   assertInteractive,
   assertPerson,
@@ -51,12 +52,13 @@ import {
   revokeHeldApprovals,
   type HeldApprovalQuery,
 } from './heldApprovals';
+import { authorizeStop, getReleaseCheck, mayStopAnything } from './stopAccess';
 import { terminateRunning } from './terminateRunning';
 
 type Options = RemainingWorkOptions & CoreServices;
 type StopCaller = Caller &
   ContentAccess &
-  Record<'stoppable' | 'visible', AllowedNamespaces>;
+  Record<'stoppable' | 'visible', NamespaceDecision>;
 
 const SHOW_RELEASED_MS = 7 * 86_400_000;
 /** Every open page asks what remains, so they share the answer. */
@@ -83,6 +85,10 @@ export class AuthorizedStops {
       .filter(({ releasedAt }) => !releasedAt || Date.parse(releasedAt) > since)
       .filter(stop => this.#isVisible(stop, caller))
       .reverse();
+    const canStop =
+      caller.person !== undefined &&
+      !registry.leases.every(({ store }) => isOnlyRead(store)) &&
+      mayStopAnything(caller.stoppable, this.#options.clusters);
     return {
       items: await Promise.all(stops.map(stop => this.#toView(stop, caller))),
       // The pages already report a cluster that is down.
@@ -90,10 +96,8 @@ export class AuthorizedStops {
         ({ store, copy, error }) =>
           copy?.problem ?? (isReachable(store) ? error : undefined) ?? [],
       ),
-      canStop:
-        caller.person !== undefined &&
-        !caller.stoppable.isDenied &&
-        !registry.leases.every(({ store }) => isOnlyRead(store)),
+      canStop,
+      canStopAll: canStop && caller.stoppable.isUnconditional === true,
     };
   }
 
@@ -102,23 +106,26 @@ export class AuthorizedStops {
     call: CallOptions,
   ): Promise<EmergencyStop> {
     const { registry, clock } = this.#options;
-    const caller = await this.#resolve(call);
+    const caller = await this.#resolve(call, { fresh: true });
     const person = assertPerson(
       caller,
       'Only users can start an emergency stop',
     );
     if (!reason.trim()) throw new InputError('Give a reason for the stop');
-    assertAllowed(scope, caller);
+    const owner = authorizeStop(caller.stoppable, scope);
     this.#assertExists(scope);
+    // Otherwise a team could release what an administrator meant to stop.
     const stop = (await registry.refresh()).find(
       other =>
         !other.releasedAt &&
+        other.owner === owner &&
         canonicalJson(other.scope) === canonicalJson(scope),
     ) ?? {
       id: randomUUID(),
       scope,
       reason: reason.trim(),
       by: person.userEntityRef,
+      ...(owner && { owner }),
       at: clock.now().toISOString(),
     };
     await registry.save(stop);
@@ -140,13 +147,13 @@ export class AuthorizedStops {
 
   async release(id: string, call: CallOptions): Promise<EmergencyStop> {
     const { registry, clock } = this.#options;
-    const caller = await this.#resolve(call);
+    const caller = await this.#resolve(call, { fresh: true });
     const peopleOnly = 'Only users can release an emergency stop';
     const person = assertPerson(caller, peopleOnly);
     if (person.actor) throw new NotAllowedError(peopleOnly);
     assertInteractive(person, 'release an emergency stop');
     const stop = await this.#find(id, caller);
-    assertAllowed(stop.scope, caller);
+    getReleaseCheck(caller.stoppable, stop).assertAllowed();
     const releasedAt = clock.now().toISOString();
     const released = { releasedBy: person.userEntityRef, releasedAt, ...stop };
     await registry.save(released);
@@ -187,9 +194,11 @@ export class AuthorizedStops {
     const stop = await this.#find(id, caller);
     if (stop.releasedAt)
       return { items: [], counts: { notReceived: 0, received: 0 } };
-    const { filter } = caller.readable;
+    const filter = caller.readable.getFilter(stop.scope);
     // Whoever can release the stop must know how much that frees, even without permission to read it.
-    const counted = isAllowed(stop.scope, caller) ? undefined : filter;
+    const counted = getReleaseCheck(caller.stoppable, stop).findRefusal()
+      ? filter
+      : undefined;
     return {
       ...(await listHeldApprovals(this.#options, stop, filter, query)),
       counts: await countHeldApprovals(this.#options.db, stop, counted),
@@ -201,10 +210,10 @@ export class AuthorizedStops {
     request: RevocationRequest,
     call: CallOptions,
   ): Promise<RevocationResult> {
-    const caller = await this.#resolve(call);
+    const caller = await this.#resolve(call, { fresh: true });
     const person = assertPerson(caller, 'Only users can revoke approvals');
     const stop = await this.#find(id, caller);
-    assertAllowed(stop.scope, caller);
+    getReleaseCheck(caller.stoppable, stop).assertAllowed();
     if (!request.ids?.length && !request.allNotReceived)
       throw new InputError('Say what to revoke: set ids, or allNotReceived');
     if (stop.releasedAt)
@@ -219,17 +228,28 @@ export class AuthorizedStops {
     );
   }
 
-  async #resolve({ credentials }: CallOptions): Promise<StopCaller> {
+  async #resolve(
+    { credentials }: CallOptions,
+    options?: AuthorizeOptions,
+  ): Promise<StopCaller> {
     const { callers, namespacePermissions } = this.#options;
     const [caller, namespaces] = await Promise.all([
-      callers.resolve(credentials, {
-        ...VIEW_PERMISSIONS,
-        ...CONTENT_PERMISSIONS,
-      }),
-      namespacePermissions.authorize(credentials, {
-        stoppable: PERMISSION,
-        visible: agentWorkloadEnvironmentReadPermission,
-      }),
+      callers.resolve(
+        credentials,
+        {
+          ...VIEW_PERMISSIONS,
+          ...CONTENT_PERMISSIONS,
+        },
+        options,
+      ),
+      namespacePermissions.authorize(
+        credentials,
+        {
+          stoppable: PERMISSION,
+          visible: agentWorkloadEnvironmentReadPermission,
+        },
+        options,
+      ),
     ]);
     return { ...caller, ...namespaces };
   }
@@ -310,7 +330,8 @@ export class AuthorizedStops {
       work = { at: now, found: findRemainingWork(this.#options, stop) };
     this.#work.set(stop.id, work);
     const { isDraining, pods, notStopped } = await work.found;
-    const { person, readable } = caller;
+    const { person, readable, stoppable } = caller;
+    const releaseRefusal = getReleaseCheck(stoppable, stop).findRefusal();
     return {
       ...stop,
       state: isDraining ? 'Draining' : 'Stopped',
@@ -319,37 +340,9 @@ export class AuthorizedStops {
         !resource || readable.includes(resource) ? [item] : [],
       ),
       canRelease: Boolean(
-        person &&
-          !person.actor &&
-          !person.missingClaim &&
-          isAllowed(stop.scope, caller),
+        person && !person.actor && !person.missingClaim && !releaseRefusal,
       ),
+      ...(releaseRefusal && { releaseRefusal }),
     };
   }
-}
-
-function isAllowed(
-  { cluster, namespace }: StoredStop['scope'],
-  { stoppable }: StopCaller,
-): boolean {
-  return cluster && namespace
-    ? stoppable.includes({ cluster, namespace })
-    : stoppable.isUnconditional === true;
-}
-
-function assertAllowed(scope: StoredStop['scope'], caller: StopCaller): void {
-  const { cluster, namespace } = scope;
-  if (
-    Object.keys(scope).length > 0 &&
-    !(cluster && namespace && scope.pipeline !== '')
-  )
-    throw new InputError(
-      'Leave the scope empty to stop everything. Otherwise set cluster and namespace, and optionally pipeline',
-    );
-  if (!isAllowed(scope, caller))
-    throw new NotAllowedError(
-      `You need the permission ${PERMISSION.name} ${
-        namespace ? `in ${cluster}/${namespace}` : 'in all namespaces'
-      }`,
-    );
 }

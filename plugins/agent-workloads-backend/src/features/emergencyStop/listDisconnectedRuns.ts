@@ -1,3 +1,4 @@
+import { toArchivedResource } from '../../core/api/workloads/WorkloadSnapshot';
 import type { WorkloadResource } from '../../core/api/permissions/resource';
 import { isExternalRun } from '../../core/domain/workload/externalRun';
 import {
@@ -29,13 +30,12 @@ export async function listDisconnectedRuns(
           covers(stop, { cluster, namespace, pipeline: each.pipeline.name }),
       );
       if (!record) continue;
-      const { owner, requester } = record;
       const reason =
         kind === 'unknown'
           ? `the backend doesn't know yet whether its namespace ${namespace} is connected. If it is, the stop reaches it then. Or use argo terminate`
           : `its namespace ${namespace} isn't connected. Give the namespace its label again, so that the stop reaches it, or use argo terminate`;
       found.push({
-        resource: { cluster, namespace, name, owner, requester },
+        resource: toArchivedResource(record),
         message: `The run ${name} may still be active, because ${reason}`,
       });
     }

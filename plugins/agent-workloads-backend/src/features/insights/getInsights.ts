@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import {
   agentWorkloadReadPermission,
+  isRequestId,
   type Insights,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { findClusterProblem } from '../../core/api/inventory/cacheGaps';
@@ -40,8 +41,10 @@ export async function getInsights(
   const { readable } = await context.permissions.authorize(credentials, {
     readable: agentWorkloadReadPermission,
   });
-  const filter =
-    readable.filter && narrowFilter(readable.filter, SCOPE_COLUMNS);
+  const [filter, policyFilter] = [
+    readable.getFilter(),
+    readable.getPolicyFilter(),
+  ].map(each => each && narrowFilter(each, SCOPE_COLUMNS));
   const isCatchingUp = await store.update();
   const firstDay = await store.getFirstDay();
   const to = addDays(toLocalDay(clock.now(), timeZone), -7 * weeksAgo);
@@ -54,7 +57,11 @@ export async function getInsights(
     new PullRequestStore(context).countMerged(start, to, filter),
   ]);
   const rows = [
-    ...joinCosts(days, costs, row => runsNoPod(context, row)),
+    ...joinCosts(
+      days.map(row => withoutOthersRequest(row, readable)),
+      costs,
+      row => runsNoPod(context, row),
+    ),
     ...merged.days,
     ...(weeksAgo === 0 ? listWaiting(context, readable, to) : []),
   ];
@@ -77,7 +84,7 @@ export async function getInsights(
     isCatchingUp,
     ...(from < firstDay && { prunedBefore: firstDay }),
     ...(merged.unknown > 0 && { unknownPullRequests: merged.unknown }),
-    isPartial: !isDeepStrictEqual(filter, readable.filter),
+    isPartial: !isDeepStrictEqual(policyFilter, readable.getPolicyFilter()),
     incomplete: [...context.clusters.values()].flatMap(cluster => {
       const { name } = cluster;
       const message = findClusterProblem(cluster, ['workloads'], visible);
@@ -99,6 +106,15 @@ export async function getInsights(
       ...toFigures(withLosses(items, losses)),
     })),
   };
+}
+
+/** Sums have no kind of run, and the longest wait has a title that the namespace's owner may not read in a request. */
+function withoutOthersRequest(row: Row, readable: AllowedWorkloads): Row {
+  const { name = '' } = row.longestWait ?? {};
+  return isRequestId(name) &&
+    !readable.includes({ ...row, name, privateKind: 'request' })
+    ? { ...row, longestWait: undefined }
+    : row;
 }
 
 function listWaiting(

@@ -1,6 +1,5 @@
 import type { CronWorkflowView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { createRunMask } from '../../core/api/masking/createRunMask';
-import { CONTENT_PERMISSIONS } from '../../core/api/masking/disclosure';
 import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
 import { maskRunParameters } from '../../core/api/workloads/showParameters';
 import type { Workflow } from '../../core/domain/argo/types';
@@ -18,21 +17,21 @@ const MAX_PROBLEM_LENGTH = 2000;
 const MALFORMED =
   'Its parameters are malformed. Check it with `argo cron lint`.';
 
-/** The secrets to mask in a namespace, or why the caller gets no values, as the end of a sentence. */
-export type ValueAccess = { secrets: string[] } | { advice: string };
+/** The secrets to mask in a namespace, or why the caller gets no values. */
+export type ValueAccess = { secrets: string[] } | { problem: string };
 
 export async function getValueAccess(
   context: CallContext,
   values: AllowedWorkloads,
   { resource }: LiveCron,
 ): Promise<ValueAccess> {
-  if (!values.includes(resource))
-    return {
-      advice: `you need the permission ${CONTENT_PERMISSIONS.values.name}`,
-    };
+  const problem = values.findRefusal(resource, 'read these values');
+  if (problem) return { problem };
   return context.getSecrets(resource).then(
     secrets => ({ secrets }),
-    () => ({ advice: 'try again in a moment' }),
+    () => ({
+      problem: "The values can't be shown right now. Try again in a moment",
+    }),
   );
 }
 
@@ -42,8 +41,8 @@ export function showArgoError(
   message: string,
   access: ValueAccess,
 ): string {
-  if ('advice' in access)
-    return `Argo can't submit it. To see its error, ${access.advice}`;
+  if ('problem' in access)
+    return `Argo can't submit it, and its error can quote values. ${access.problem}`;
   const { parameters } = listValues(live);
   if (!parameters) return `Argo can't submit it. ${MALFORMED}`;
   const mask = createRunMask(access.secrets, parameters);
@@ -54,8 +53,7 @@ export function showCronParameters(
   live: LiveCron,
   access: ValueAccess,
 ): Pick<CronWorkflowView, 'parameters' | 'parametersProblem'> {
-  if ('advice' in access)
-    return { parametersProblem: `To see the values, ${access.advice}.` };
+  if ('problem' in access) return { parametersProblem: `${access.problem}.` };
   const { parameters, lacksDefaults } = listValues(live);
   if (!parameters) return { parametersProblem: MALFORMED };
   const mask = createRunMask(access.secrets, parameters);

@@ -56,9 +56,11 @@ async function mayReadRun(
   { resource, workloads }: LiveJob,
   name: string | undefined,
 ): Promise<boolean> {
-  if (!name || !readable.filter) return true;
+  if (!name) return true;
   const live = workloads.find(each => each.resource.name === name);
   if (live) return readable.includes(live.resource);
+  // Without a policy's conditions, whoever sees a job sees its runs.
+  if (!readable.getPolicyFilter()) return true;
   const record = await history.findByName({ ...resource, name });
   return !record || readable.includes(toArchivedResource(record));
 }

@@ -21,7 +21,7 @@ export async function loadLastRuns(
     { column: 'cluster', values: [resource.cluster] },
     { column: 'namespace', values: [resource.namespace] },
     { column: 'state', values: ['Completed', 'Failed', 'Rejected'] },
-    ...(readable.filter ? [readable.filter] : []),
+    readable.getFilter(resource) ?? { allOf: [] },
   ];
   const [ofCrons, ofSchedules] = await Promise.all([
     history.listLastResults(

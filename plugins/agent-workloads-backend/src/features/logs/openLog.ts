@@ -3,7 +3,6 @@ import { setTimeout as wait } from 'node:timers/promises';
 import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import {
   ConflictError,
-  NotAllowedError,
   NotFoundError,
   ServiceUnavailableError,
 } from '@backstage/errors';
@@ -96,11 +95,7 @@ async function loadAuthorizedStep(
     ref,
     readable,
   );
-  if (!permitted.includes(attempt.resource)) {
-    throw new NotAllowedError(
-      `You can't view the logs of ${ref.name}: the permission ${agentWorkloadLogReadPermission.name} is missing`,
-    );
-  }
+  permitted.assertAllowed(attempt.resource, 'read these logs');
   const { view, podNameFormat } = attempt;
   const step = findTry({ ...view, podNameFormat }, ref.nodeId);
   if (!step) {

@@ -25,7 +25,6 @@ export function initMcp(services: CoreServices): void {
 
 function registerListEnvironments({
   actionsRegistry,
-  callers,
   clusters,
   namespacePermissions,
 }: CoreServices): void {
@@ -74,7 +73,7 @@ function registerListEnvironments({
               mayLaunch: z
                 .boolean()
                 .describe(
-                  'Whether you have permission to launch workloads in this environment',
+                  'Whether you may launch at least one of these pipelines',
                 ),
             }),
           ),
@@ -116,11 +115,7 @@ function registerListEnvironments({
           mayLaunch: environment.mayLaunch,
         }),
       );
-      const launcher = await callers.resolveLauncher(credentials);
-      const { items, omitted } = listConnectedNamespaces(clusters, input, {
-        ...view,
-        launcher,
-      });
+      const { items, omitted } = listConnectedNamespaces(clusters, input, view);
       const incomplete = summarizeGaps(
         clusters,
         findInventoryGaps(clusters, input, view.visible),

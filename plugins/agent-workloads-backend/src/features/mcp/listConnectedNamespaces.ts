@@ -1,6 +1,7 @@
 import type { PipelineCaller } from '../../core/api/inventory/findPipelines';
 import type { Connection } from '../../core/domain/pipeline/connected/Connection';
-import { findLauncherDenial } from '../../core/domain/pipeline/connected/launchers';
+import { findLaunchRefusal } from '../../core/api/workloads/assertLauncher';
+import type { Roles } from '../../core/api/permissions/roles/Roles';
 import { hasAllWords, toSearchWords } from '../../core/domain/searchWords';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { listConnections } from '../../core/kube/namespaces/listNamespaces';
@@ -21,7 +22,7 @@ interface ConnectedNamespace {
 export function listConnectedNamespaces(
   clusters: CoreServices['clusters'],
   { cluster, search }: { cluster?: string; search?: string },
-  { visible, launchable, launcher }: PipelineCaller,
+  { visible, launchable }: PipelineCaller,
 ): { items: ConnectedNamespace[]; omitted: number } {
   const words = toSearchWords(search);
   const found = [...clusters.values()]
@@ -31,7 +32,7 @@ export function listConnectedNamespaces(
         .filter(connection => visible.includes(connection))
         .map(connection => ({
           connection,
-          pipelines: listPipelineNames(store, connection, launcher),
+          pipelines: listPipelineNames(store, connection, launchable.roles),
         })),
     )
     .filter(({ connection: { namespace, owner }, pipelines }) =>
@@ -61,7 +62,7 @@ export function listConnectedNamespaces(
 function listPipelineNames(
   store: ClusterStore,
   connection: Connection,
-  launcher: PipelineCaller['launcher'],
+  roles: Roles,
 ): string[] {
   const named = connection.templates
     .filter(({ name }) => !connection.pattern && !name.includes('*'))
@@ -73,7 +74,7 @@ function listPipelineNames(
     ({ kind, metadata: { name } }) => ({ name, kind }),
   );
   const names = [...named, ...existing]
-    .filter(template => !findLauncherDenial(connection, template, launcher))
+    .filter(template => !findLaunchRefusal(roles, { ...connection, template }))
     .map(({ name }) => name);
   return [...new Set(names)];
 }

@@ -114,11 +114,7 @@ export async function startEnvironmentTrial(
   follower: TrialFollower,
 ): Promise<EnvironmentTrial> {
   const { environment, testable } = await openEnvironment(context, ref);
-  assertNamespacesAllowed(
-    [ref],
-    testable,
-    agentWorkloadManifestApplyPermission,
-  );
+  assertNamespacesAllowed([ref], testable, 'test the environment');
   const previous = await refreshTrial(context, environment);
   const record = await startTrial(context, environment, previous);
   if (record?.running) follower.follow(environment);

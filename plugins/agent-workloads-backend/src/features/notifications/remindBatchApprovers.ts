@@ -33,7 +33,7 @@ export async function remindBatchApprovers(
   const permitted = targets.filter(({ may }) => may.remind);
   if (permitted.length === 0)
     throw new NotAllowedError(
-      'Only the requester, or somebody with the permission agentworkload.rerun, can remind the approvers',
+      'Only the requester, or somebody who may repeat these runs, can remind the approvers',
     );
   const runs = permitted.flatMap(({ run }) =>
     run?.openGates.length ? run : [],

@@ -5,7 +5,7 @@ import type {
 import { ConflictError } from '@backstage/errors';
 import { getRuleVersion, upsertTeamRule } from './domain/editRules';
 import type { PipelineRef, PolicyContext } from './authorizePipelineRead';
-import { getPolicy, writePolicy } from './policies';
+import { loadPolicy, writePolicy } from './policies';
 
 /** A rule with its tests, and the gates that it was inferred from. */
 export interface NewRule extends PolicyDraft {
@@ -26,7 +26,7 @@ export async function addRule(
   ref: PipelineRef,
   { rule, proposedBy }: { rule: NewRule; proposedBy?: string[] },
 ): Promise<void> {
-  const saved = await getPolicy(context, ref);
+  const saved = await loadPolicy(context, ref);
   const { version, problem } = saved;
   const { name, gates, acceptedRate, commandCheck } = rule;
   if (problem) throw new Error(problem);
@@ -49,6 +49,7 @@ export async function addRule(
         isReviewed: rule.base !== undefined,
       },
       proposedBy,
+      addsRule: true,
     },
   );
 }

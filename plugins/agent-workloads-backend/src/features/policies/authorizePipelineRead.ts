@@ -5,9 +5,10 @@ import {
   type PolicyDraft,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
-  type AllowedNamespaces,
+  type NamespaceDecision,
   isAllowedIn,
 } from '../../core/api/permissions/NamespacePermissions';
+import type { AuthorizeOptions } from '../../core/api/permissions/authorizeBatch';
 import type { CallOptions } from '../../core/api/workloads/CallerResolver';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
@@ -28,7 +29,7 @@ export interface PipelineRef {
 /** The cluster of a pipeline, and where the caller may change policies. */
 export interface PipelineAccess {
   store: ClusterStore;
-  editable: AllowedNamespaces;
+  editable: NamespaceDecision;
 }
 
 export type PolicyServices = CoreServices & {
@@ -43,6 +44,7 @@ export type PolicyContext = PolicyServices &
 export async function authorizePipelineRead(
   { clusters, namespacePermissions, credentials }: PolicyContext,
   { cluster, namespace, name }: PipelineRef,
+  options?: AuthorizeOptions,
 ): Promise<PipelineAccess> {
   const store = getClusterOrThrow(clusters, cluster);
   const { visible, editable } = await namespacePermissions.authorize(
@@ -51,6 +53,7 @@ export async function authorizePipelineRead(
       visible: agentWorkloadEnvironmentReadPermission,
       editable: agentWorkloadPipelineGovernPermission,
     },
+    options,
   );
   const isVisible = isAllowedIn(visible, { cluster, namespace });
   if (isVisible)

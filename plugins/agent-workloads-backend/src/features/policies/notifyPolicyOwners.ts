@@ -5,6 +5,7 @@ import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { PipelineKey } from '../../core/policy/findPolicy';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { buildNotificationScope } from '../notifications';
+import { listGovernors } from './policyAccess';
 
 export interface PolicyNotice {
   occasion: 'policy-upgrade' | 'policy-error';
@@ -48,11 +49,11 @@ export function getPolicyId(store: ClusterStore, key?: PipelineKey): string {
 
 /** Backstage silently drops a notification for a group without members, as it may be right after a start. */
 async function findRecipients(
-  { approvalsConfig, members, settings }: CoreServices,
+  { config, members, settings }: CoreServices,
   owner?: string,
 ): Promise<readonly string[]> {
   if (owner?.startsWith('user:')) return [owner];
-  const { governors } = approvalsConfig;
+  const governors = listGovernors({ config });
   const platformOwners =
     governors.length > 0 ? governors : settings.defaultApprovers;
   const candidates = [...(owner ? [[owner]] : []), platformOwners];

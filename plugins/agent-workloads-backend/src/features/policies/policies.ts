@@ -1,10 +1,8 @@
 import { ConflictError, InputError } from '@backstage/errors';
-import {
-  agentWorkloadPipelineGovernPermission,
-  type PipelinePolicy,
-  type PolicyDraft,
+import type {
+  PipelinePolicy,
+  PolicyDraft,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { assertNamespacesAllowed } from '../../core/api/permissions/NamespacePermissions';
 import { assertInteractive } from '../../core/api/workloads/CallerResolver';
 import { computeDigest } from '../../core/domain/digest';
 import { hideGates } from '../../core/domain/gate/unconfirmedPolicy';
@@ -21,6 +19,7 @@ import { listMissingPipelines } from '../../core/policy/OrphanedPolicies';
 import { assertValidLimits } from '../../core/policy/parsePolicyDecision';
 import { retryOnConflict } from '../../core/runtime/retryOnConflict';
 import { listPolicyWarnings } from './domain/listPolicyWarnings';
+import { authorizePolicyRead, getRuleAcceptance } from './policyAccess';
 import { runTests } from './runTests';
 import {
   authorizePipelineRead,
@@ -32,6 +31,15 @@ import {
 } from './authorizePipelineRead';
 
 export async function getPolicy(
+  context: PolicyContext,
+  ref: PipelineRef,
+): Promise<PipelinePolicy> {
+  const access = await authorizePolicyRead(context, ref);
+  return toPolicyView(context, ref, access);
+}
+
+/** The policy that a rule would be added to. The caller may only have decided at one of the pipeline's gates. */
+export async function loadPolicy(
   context: PolicyContext,
   ref: PipelineRef,
 ): Promise<PipelinePolicy> {
@@ -63,7 +71,8 @@ async function toPolicyView(
         listPolicyWarnings(text, undefined),
       )
     : [];
-  const mayEdit = editable.includes(ref);
+  const editRefusal = editable.findRefusal(ref, 'change this policy');
+  const mayEdit = !editRefusal;
   const findings =
     found && 'text' in found
       ? await policyUpgrade.listFindings(store, key, found)
@@ -81,6 +90,7 @@ async function toPolicyView(
     }),
     version: computeDigest({ text, tests }),
     mayEdit,
+    ...(editRefusal && { editRefusal }),
     changes: await policyChanges.listRecent(store.clusterUid, key),
     ...(pipelines.length > 0 && {
       leftOvers: pipelines.map(name => ({
@@ -103,12 +113,21 @@ export async function writePolicy(
   {
     changedRule,
     proposedBy = [],
-  }: Pick<PolicyEdit, 'changedRule'> & { proposedBy?: string[] } = {},
+    addsRule,
+  }: Pick<PolicyEdit, 'changedRule'> & {
+    proposedBy?: string[];
+    /** Set if the only change is a rule that Backstage has generated. */
+    addsRule?: true;
+  } = {},
 ): Promise<PipelinePolicy> {
   const { rego, clock, policyChanges, policyUpgrade } = context;
   const key = toPipelineKey(ref);
   const { text, tests, replaces } = draft;
-  const { access, userEntityRef } = await authorizeChange(context, ref);
+  const { access, userEntityRef } = await authorizeChange(
+    context,
+    ref,
+    addsRule,
+  );
   const { store } = access;
   const keys = getPolicyFileNames(ref.name);
   const rules = await checkPolicy(context, { name: keys.text, text }).catch(
@@ -176,6 +195,7 @@ export async function confirmPolicy(
 async function authorizeChange(
   context: PolicyContext,
   ref: PipelineRef,
+  addsRule = false,
 ): Promise<{ access: PipelineAccess; userEntityRef: string }> {
   const { credentials } = context;
   const person = await context.callers.assertPerson(
@@ -183,12 +203,11 @@ async function authorizeChange(
     'Only users can change policies',
   );
   assertInteractive(person, 'save policies or team rules');
-  const access = await authorizePipelineRead(context, ref);
-  assertNamespacesAllowed(
-    [ref],
-    access.editable,
-    agentWorkloadPipelineGovernPermission,
-  );
+  const access = await authorizePipelineRead(context, ref, { fresh: true });
+  const allowed = addsRule
+    ? getRuleAcceptance(context, access)
+    : access.editable;
+  allowed.assertAllowed(ref, `change the policy of ${ref.name}`);
   return { access, userEntityRef: person.userEntityRef };
 }
 

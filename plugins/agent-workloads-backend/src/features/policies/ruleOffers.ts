@@ -11,6 +11,7 @@ import {
   NotAllowedError,
   NotFoundError,
 } from '@backstage/errors';
+import { toGateResource } from '../../core/api/gates/toGateResource';
 import { addDays, toLocalDay } from '../../core/domain/rules/days';
 import { findRuleOrigin } from '../../core/domain/rules/origins';
 import { getPolicyFileNames } from '../../core/policy/findPolicy';
@@ -37,7 +38,8 @@ import {
   type RuleHistory,
 } from './ruleHistory';
 import { requestRule } from './ruleRequests';
-import { getPolicy } from './policies';
+import { loadPolicy } from './policies';
+import { authorizePolicyRead, getRuleAcceptance } from './policyAccess';
 
 /** A pipeline as a caller sees it. `history` is a text if no rule can be added, and says why. */
 interface Access {
@@ -112,6 +114,7 @@ export async function listSuggestions(
   context: PolicyContext,
   ref: PipelineRef,
 ): Promise<RuleSuggestions> {
+  await authorizePolicyRead(context, ref);
   const { history, mayTake } = await loadAccess(context, ref);
   if (typeof history === 'string') return { kinds: [], reason: history };
   const decisions = await loadDecisions(history);
@@ -142,36 +145,33 @@ async function loadAccess(
   const { callers, gateEvaluations, policyChanges, rego } = context;
   const { policy: platform, clock, settings, autoApprovals } = context;
   const { credentials, signal } = context;
-  const { store, editable } = await authorizePipelineRead(context, ref);
+  const pipeline = await authorizePipelineRead(context, ref);
+  const { store } = pipeline;
   const person = await callers.assertPerson(
     credentials,
     'Only users get rule suggestions',
   );
-  const { readable } = await callers.resolve(
-    credentials,
-    { readable: agentWorkloadReadPermission },
-    { person },
-  );
+  const { readable } = await callers.resolve(credentials, {
+    readable: agentWorkloadReadPermission,
+  });
   const author = person.userEntityRef.toLowerCase();
   const hasDecided = (gate?: GateEvaluation) =>
     gate?.by.some(by => by.toLowerCase() === author) ?? false;
-  const isReadable = (gate: GateEvaluation) => {
-    const { workload, requester } = gate.input;
-    const resource = { ...workload, cluster: ref.cluster, requester };
-    return hasDecided(gate) || readable.includes(resource);
-  };
+  const isReadable = (gate: GateEvaluation) =>
+    hasDecided(gate) ||
+    readable.includes(toGateResource({ ...ref, pipeline: ref.name }, gate));
   const [{ clusterUid }, key] = [store, toPipelineKey(ref)];
   const gate = gateId && (await gateEvaluations.get(clusterUid, key, gateId));
   const access = {
     gate: gate && isReadable(gate) ? gate : undefined,
     hasDecided: hasDecided(gate),
-    mayTake: editable.includes(ref),
+    mayTake: getRuleAcceptance(context, pipeline).includes(ref),
   };
   const { timeZone, unknownRequester } = settings;
   const now = clock.now();
   const [frame, saved, last] = await Promise.all([
     readTeamRuleLimits(platform, ref, { now, timeZone, signal }),
-    getPolicy(context, ref),
+    loadPolicy(context, ref),
     policyChanges.getLatest(clusterUid, key),
   ]);
   if (!frame)

@@ -14,6 +14,7 @@ import type {
   PolicyServices,
 } from './authorizePipelineRead';
 import { addRule, type NewRule } from './addRule';
+import { listGovernors } from './policyAccess';
 import { submitRequest } from '../requests';
 
 interface StoredRuleRequest {
@@ -37,8 +38,8 @@ export async function requestRule(
   context: PolicyContext,
   { ref, rule, offer }: { ref: PipelineRef; rule: NewRule; offer: RuleOffer },
 ): Promise<AskedApproval> {
-  const { credentials, db, clock, callers, approvalsConfig } = context;
-  const { governors } = approvalsConfig;
+  const { credentials, db, clock, callers } = context;
+  const governors = listGovernors(context);
   const person = await callers.assertPerson(
     credentials,
     'Only users can request rules',
@@ -72,7 +73,7 @@ export async function requestRule(
         rule.title
       }`,
       description: describeReplay(first.offer),
-      approvers: governors.length > 0 ? [...governors] : undefined,
+      approvers: governors.length > 0 ? governors : undefined,
       actions: [
         {
           id: rule.name,

@@ -38,13 +38,14 @@ import { buildEmptyGateInput, listPlatformRules } from './platformPolicy';
 import { checkSavedRules } from './checkSavedRules';
 import { reevaluateGates } from './reevaluateGates';
 import {
-  authorizePipelineRead,
   toPipelineKey,
   type PipelineAccess,
   type PipelineRef,
   type PolicyContext,
 } from './authorizePipelineRead';
 import { getPolicy, writePolicy } from './policies';
+import { authorizePolicyRead } from './policyAccess';
+import { toGateResource } from '../../core/api/gates/toGateResource';
 
 /** How many recent gates supply the reasons that describe untitled rules. */
 const MAX_RECENT_GATES = 50;
@@ -56,7 +57,7 @@ export async function getRules(
   const { policy: platform, callers, clock, settings } = context;
   const { autoApprovals, credentials, signal } = context;
   const key = toPipelineKey(ref);
-  const access = await authorizePipelineRead(context, ref);
+  const access = await authorizePolicyRead(context, ref);
   const { person, readable } = await callers.resolve(credentials, {
     readable: agentWorkloadReadPermission,
   });
@@ -219,8 +220,8 @@ async function listRecentEvaluations(
   );
   const { value: evaluations = [] }: { value?: GateEvaluation[] } =
     await pages.next();
-  return evaluations.filter(({ input: { workload, requester } }) =>
-    readable.includes({ ...workload, cluster: ref.cluster, requester }),
+  return evaluations.filter(gate =>
+    readable.includes(toGateResource({ ...ref, pipeline: ref.name }, gate)),
   );
 }
 

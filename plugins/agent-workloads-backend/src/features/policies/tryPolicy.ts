@@ -1,10 +1,8 @@
-import {
-  agentWorkloadPipelineGovernPermission,
-  type PolicyDraft,
-  type PolicyTrial,
+import type {
+  PolicyDraft,
+  PolicyTrial,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { PolicyReason } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { assertNamespacesAllowed } from '../../core/api/permissions/NamespacePermissions';
 import {
   updateRuleOrigins,
   type RuleOrigins,
@@ -38,11 +36,7 @@ export async function tryPolicy(
   const { signal, rego, gateEvaluations, policy: platform } = context;
   const key = toPipelineKey(ref);
   const { store, editable } = await authorizePipelineRead(context, ref);
-  assertNamespacesAllowed(
-    [ref],
-    editable,
-    agentWorkloadPipelineGovernPermission,
-  );
+  editable.assertAllowed(ref, `try a policy for ${ref.name}`);
   const keys = getPolicyFileNames(ref.name);
   const policy = { name: keys.text, text: draft.text };
   const tests = { name: keys.tests, text: draft.tests };

@@ -4,6 +4,11 @@ import type { WorkloadResource } from '../../core/api/permissions/resource';
 import { truncateObjective } from '../../core/api/workloads/workloadViews';
 import { sha256Hex } from '../../core/domain/digest';
 import { toLocalDay } from '../../core/domain/rules/days';
+import {
+  listRecordReaders,
+  parseReadersColumn,
+  toReadersColumn,
+} from '../../core/storage/history/readersColumn';
 import { applyFilter } from '../../core/storage/history/filterSql';
 import {
   narrowFilter,
@@ -115,6 +120,7 @@ export class PullRequestStore {
         pipeline: run.pipeline.name,
         owner: run.owner?.toLowerCase() ?? null,
         requester: run.requester?.toLowerCase() ?? null,
+        readers: toReadersColumn(listRecordReaders(run)),
         objective: truncateObjective(run.spec.objective),
         reported_at: reported.reportedAt,
         patch_sha256: patchSha256 ?? null,
@@ -276,7 +282,14 @@ export class PullRequestStore {
   #select(readable?: HistoryFilter): Knex.QueryBuilder {
     const query = this.#db(WORKLOADS).join(PULLS, 'id', 'pull_request');
     if (readable)
-      applyFilter(query, narrowFilter(readable, [...SCOPE_COLUMNS, 'name']));
+      applyFilter(
+        query,
+        narrowFilter(
+          readable,
+          [...SCOPE_COLUMNS, 'name', 'readers'],
+          'environment',
+        ),
+      );
     return query;
   }
 
@@ -305,7 +318,16 @@ export class PullRequestStore {
           .filter(Boolean)
           .join('. ');
       }
-      const resource = { cluster, namespace, name, owner, requester };
+      const resource: WorkloadResource = {
+        cluster,
+        namespace,
+        name,
+        owner,
+        requester,
+        pipeline: row.pipeline,
+        privateKind: 'environment',
+        readers: parseReadersColumn(row.readers),
+      };
       found.push({
         uid,
         objective,

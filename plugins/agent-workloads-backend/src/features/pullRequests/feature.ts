@@ -82,7 +82,7 @@ async function getReadableFilter({
     readable: agentWorkloadReadPermission,
     results: agentWorkloadArtifactReadPermission,
   });
-  return { allOf: [readable, results].flatMap(({ filter }) => filter ?? []) };
+  return { allOf: [readable, results].flatMap(each => each.getFilter() ?? []) };
 }
 
 /** Only marks them. The poller reads them, within its budget. */

@@ -139,10 +139,7 @@ async function assertMayStopArchived(
   const { stoppable } = await services.permissions.authorize(credentials, {
     stoppable: agentWorkloadStopPermission,
   });
-  if (!stoppable.includes(resource))
-    throw new NotAllowedError(
-      `You need the permission ${agentWorkloadStopPermission.name}, because somebody else made the request`,
-    );
+  stoppable.assertAllowed(resource, 'withdraw this request');
 }
 
 /**

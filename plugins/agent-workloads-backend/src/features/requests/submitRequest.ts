@@ -49,6 +49,7 @@ interface ApprovalCall {
   credentials: BackstageCredentials;
   /** Undefined if a service calls on its own behalf. */
   person: Person | undefined;
+  service: string | undefined;
   caller: string;
   /** The digest of the request as it was sent. */
   callDigest: string;
@@ -63,9 +64,12 @@ interface ApprovalCall {
 /** A call that passed the checks, or has `problems`. */
 interface ValidatedCall extends PreparedLaunch {
   content: RequestContent;
+  annotations: Record<string, string>;
   /** Set if an earlier call with this key has created the workload. */
   existingUid?: string;
 }
+
+type RequestLaunch = Omit<ValidatedCall, 'content'>;
 
 const CONFIG_KEY = 'agentWorkloads.approvals';
 
@@ -270,6 +274,7 @@ async function resolveCall(
     person: requester
       ? { userEntityRef: requester, ownershipEntityRefs: [] }
       : person,
+    service,
     caller: by,
     callDigest: computeCallDigest(sent),
     ...(sent.origin && {
@@ -334,7 +339,11 @@ async function prepareCall(
     ...(descriptorResult.warnings ?? []),
     ...listReadsUserWarnings(descriptorResult.uses),
   ];
-  return { ...launch, problems, warnings, content };
+  const annotations = {
+    [ANNOTATIONS.launchId]: call.id,
+    ...(call.service && { [ANNOTATIONS.requestingService]: call.service }),
+  };
+  return { ...launch, problems, warnings, content, annotations };
 }
 
 /**
@@ -363,7 +372,8 @@ async function getPipeline(
   await namespacePermissions.assertAllowed(
     credentials,
     agentWorkloadCreatePermission,
-    [{ cluster, namespace }],
+    [{ cluster, namespace, template: { name } }],
+    `ask for approval with the pipeline ${name}`,
   );
   requireEnvironment(store, namespace, 'create approval requests');
   const pipeline = store.templates.get({ namespace, name });
@@ -377,7 +387,7 @@ async function getPipeline(
 /** After an error, looks for the workload: the cluster may have created it even though the response was lost. */
 async function createOrFind(
   services: CoreServices,
-  launch: PreparedLaunch,
+  launch: RequestLaunch,
 ): Promise<{ uid: string; isNew: boolean }> {
   const { metadata } = launch.workload;
   try {
@@ -414,10 +424,9 @@ function computeCallDigest(sent: ApprovalRequest): string {
 
 function createRequestWorkload(
   services: CoreServices,
-  { store, workload: { metadata, spec }, by }: PreparedLaunch,
+  { store, workload: { metadata, spec }, by, annotations }: RequestLaunch,
   { dryRun }: { dryRun: boolean },
 ) {
-  const annotations = { [ANNOTATIONS.launchId]: metadata.name };
   return createWorkload(
     store,
     { metadata: { ...metadata, annotations }, spec },

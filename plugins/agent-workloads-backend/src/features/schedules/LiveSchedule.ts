@@ -48,6 +48,7 @@ export function toLiveSchedule(
         getConnection(store, namespace)?.owner.toLowerCase() ??
         summarizeWorkloadTemplate(schedule).owner,
       requester: requester?.by,
+      pipeline: summarizeWorkloadTemplate(schedule).pipeline,
     },
   };
 }

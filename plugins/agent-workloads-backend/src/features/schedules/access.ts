@@ -1,20 +1,18 @@
 import { ConflictError } from '@backstage/errors';
 import {
   agentWorkloadCreatePermission,
+  agentWorkloadDeletePermission,
   agentWorkloadReadPermission,
   agentWorkloadSchedulePermission,
   type AgentWorkloadSchedule,
   type ScheduleView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Permission } from '@backstage/plugin-permission-common';
-import type {
-  AllowedNamespaces,
-  NamespacePermission,
-} from '../../core/api/permissions/NamespacePermissions';
-import type { NamespaceRef } from '../../core/api/permissions/namespaceResource';
+import type { Allowed } from '../../core/api/permissions/authorizeBatch';
+import type { NamespaceDecision } from '../../core/api/permissions/NamespacePermissions';
+import type { NamespaceScope } from '../../core/api/permissions/roles/Roles';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
 import type { Person } from '../../core/api/workloads/CallerResolver';
-import { findLauncherDenial } from '../../core/domain/pipeline/connected/launchers';
+import { describeLaunch } from '../../core/api/workloads/assertLauncher';
 import { describeReadOnly } from '../../core/domain/pipeline/connected/readOnly';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
@@ -48,9 +46,13 @@ export async function readSchedule(
   ref: WorkloadRef,
 ): Promise<StoredSchedule> {
   const store = getClusterOrThrow(clusters, ref.cluster);
-  const { readable } = await permissions.authorize(credentials, {
-    readable: agentWorkloadReadPermission,
-  });
+  const { readable } = await permissions.authorize(
+    credentials,
+    {
+      readable: agentWorkloadReadPermission,
+    },
+    { fresh: true },
+  );
   const cached = store.schedules.cache.get(ref);
   const known = cached ? toLiveSchedule(sealer, store, cached).resource : ref;
   requireNamespace(store, ref.namespace, 'write', {
@@ -82,61 +84,104 @@ export function assertUser({
   return callers.assertPerson(credentials, USER_REQUIRED_MESSAGE);
 }
 
-export const assertMaySchedule = requirePermission(
-  agentWorkloadSchedulePermission,
-);
-export const assertMayLaunch = requirePermission(agentWorkloadCreatePermission);
-
-function requirePermission(permission: NamespacePermission) {
-  return (context: CallContext, ref: NamespaceRef): Promise<void> =>
-    context.namespacePermissions.assertAllowed(
-      context.credentials,
-      permission,
-      [ref],
-    );
-}
-
 /** What a caller may do with schedules. */
 export interface SchedulePermissions {
   /** Absent for services. */
   person?: Person;
   /** Where the caller has `agentworkload.schedule`. */
-  schedulable: AllowedNamespaces;
+  schedulable: NamespaceDecision;
   /** Where the caller has `agentworkload.create`. */
-  launchable: AllowedNamespaces;
+  launchable: NamespaceDecision;
+}
+
+async function authorizeSchedules({
+  namespacePermissions,
+  credentials,
+}: CallContext): Promise<SchedulePermissions> {
+  const allowed = await namespacePermissions.authorize(
+    credentials,
+    {
+      schedulable: agentWorkloadSchedulePermission,
+      launchable: agentWorkloadCreatePermission,
+    },
+    { fresh: true },
+  );
+  return { person: allowed.launchable.roles.person, ...allowed };
+}
+
+/** What an operation on an existing schedule needs. Suspending one needs only `change`. */
+export type ScheduleOperation = 'change' | 'delete' | 'run' | 'launch';
+
+/** Throws unless the caller may do all of these. */
+export async function assertScheduleAllowed(
+  context: CallContext,
+  { store, schedule }: StoredSchedule,
+  operations: readonly ScheduleOperation[],
+): Promise<void> {
+  const live = toLiveSchedule(context.sealer, store, schedule);
+  const permissions = await authorizeSchedules(context);
+  for (const operation of operations) {
+    const { allowed, scope, what } = getCheck(live, permissions, operation);
+    allowed.assertAllowed(scope, what);
+  }
+}
+
+/** A schedule belongs to whoever may delete its runs: its owners and its requester. */
+function getCheck(
+  { schedule, resource }: LiveSchedule,
+  { schedulable, launchable }: SchedulePermissions,
+  operation: ScheduleOperation,
+): { allowed: Allowed<NamespaceScope>; scope: NamespaceScope; what: string } {
+  const scope = { ...resource, template: getScheduledTemplateName(schedule) };
+  if (operation === 'launch')
+    return { allowed: launchable, scope, what: describeLaunch(scope) };
+  const permitted = operation === 'run' ? launchable : schedulable;
+  const owners = permitted.roles.listRunHolders(
+    agentWorkloadDeletePermission,
+    resource,
+  );
+  const what = `${operation} this schedule`;
+  return { allowed: permitted.withHolders(owners), scope, what };
 }
 
 /** The operations that the caller can't perform on a schedule, with the reasons that the API would give. */
 export function getScheduleDenials(
-  { store, schedule, resource }: LiveSchedule,
-  { person, schedulable, launchable }: SchedulePermissions,
+  live: LiveSchedule,
+  permissions: SchedulePermissions,
 ): ScheduleView['refusals'] {
-  const reason = (allowed: AllowedNamespaces, permission: Permission) => {
+  const { store, schedule, resource } = live;
+  const findRefusal = (operation: ScheduleOperation) => {
     const refusal = findWriteRefusal(store, resource.namespace);
     if (refusal) return refusal.message;
-    if (!person) return USER_REQUIRED_MESSAGE;
-    if (!allowed.includes(resource))
-      return `You need the permission ${permission.name} in this namespace`;
-    return schedule.metadata.deletionTimestamp
-      ? 'The schedule is being deleted'
-      : undefined;
+    if (!permissions.person) return USER_REQUIRED_MESSAGE;
+    const { allowed, scope, what } = getCheck(live, permissions, operation);
+    return (
+      allowed.findRefusal(scope, what) ??
+      (schedule.metadata.deletionTimestamp && 'The schedule is being deleted')
+    );
   };
-  const remove = reason(schedulable, agentWorkloadSchedulePermission);
-  const connection = getConnection(store, resource.namespace);
+  const remove = findRefusal('delete');
   const run =
-    reason(launchable, agentWorkloadCreatePermission) ??
-    describeReadOnly(connection, 'launch') ??
-    (person &&
-      findLauncherDenial(
-        connection,
-        getScheduledTemplateName(schedule),
-        person,
-      ));
+    findRefusal('run') ??
+    describeReadOnly(getConnection(store, resource.namespace), 'launch') ??
+    findRefusal('launch');
   // A caller who may not launch can still suspend a schedule.
-  const change = remove ?? (schedule.spec.suspend ? run : undefined);
+  const change =
+    findRefusal('change') ?? (schedule.spec.suspend ? run : undefined);
   return {
     ...(change && { change }),
     ...(remove && { delete: remove }),
     ...(run && { run }),
   };
+}
+
+/** Whether the caller may save the schedule with its values, which shows them its secrets. */
+export function mayEditSchedule(
+  live: LiveSchedule,
+  permissions: SchedulePermissions,
+): boolean {
+  return (['change', 'run'] as const).every(operation => {
+    const { allowed, scope } = getCheck(live, permissions, operation);
+    return allowed.includes(scope);
+  });
 }

@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { ConflictError, InputError } from '@backstage/errors';
 import {
+  agentWorkloadSchedulePermission,
   ANNOTATIONS,
   validateScheduleName,
   type AgentWorkloadSchedule,
@@ -10,12 +11,10 @@ import {
   type ScheduleRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
-import { getConnection } from '../../core/kube/namespaces/getConnection';
 import { findTimingProblem } from './planSchedule';
 import { isOutsideEnvironment } from '../../core/api/masking/getAttemptMask';
 import { keepHiddenValues } from '../../core/api/masking/maskParameters';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
-import { assertLauncher } from '../../core/api/workloads/assertLauncher';
 import {
   computeLaunchId,
   generateWorkloadName,
@@ -38,16 +37,11 @@ import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
 import { retryOnConflict } from '../../core/runtime/retryOnConflict';
 import type { CallContext } from '../../core/wiring/createCoreServices';
-import {
-  getScheduledTemplateName,
-  summarizeWorkloadTemplate,
-  toLiveSchedule,
-} from './LiveSchedule';
+import { summarizeWorkloadTemplate, toLiveSchedule } from './LiveSchedule';
 import { followsPipeline, readScheduleDefaults } from './resolveScheduledSpec';
 import {
   assertGenerationMatches,
-  assertMayLaunch,
-  assertMaySchedule,
+  assertScheduleAllowed,
   assertUser,
   readSchedule,
   type StoredSchedule,
@@ -193,16 +187,12 @@ export async function updateSchedule(
   const person = await assertUser(context);
   return retryOnConflict(MAX_CONFLICT_ATTEMPTS, async () => {
     const { store, schedule } = await readSchedule(context, ref);
-    await assertMaySchedule(context, ref);
-    if (!timing.suspend) await assertMayLaunch(context, ref);
-    // The caller becomes the author. A changed workload gets this check as a launch.
-    if (!timing.suspend && !launch)
-      await assertLauncher(
-        context,
-        context.credentials,
-        getConnection(store, ref.namespace),
-        getScheduledTemplateName(schedule),
-      );
+    // The caller becomes the author, so resuming counts as a launch. A changed workload gets its own checks.
+    await assertScheduleAllowed(
+      context,
+      { store, schedule },
+      timing.suspend || launch ? ['change'] : ['change', 'launch'],
+    );
     assertValid(findTimingProblem(timing));
     assertGenerationMatches(schedule, generation);
     const { workloadTemplate, annotations, warnings }: WorkloadChange = launch
@@ -230,7 +220,7 @@ export async function deleteSchedule(
 ): Promise<RequestResult> {
   await assertUser(context);
   const { store, schedule } = await readSchedule(context, ref);
-  await assertMaySchedule(context, ref);
+  await assertScheduleAllowed(context, { store, schedule }, ['delete']);
   if (schedule.metadata.uid !== uid)
     return {
       changed: false,
@@ -262,6 +252,7 @@ async function prepareWorkloadChange(
     throw new InputError(
       `A schedule launches runs only where it is: in the namespace ${ref.namespace} of the cluster ${ref.cluster}. Create another schedule for other places`,
     );
+  await assertMaySchedule(context, launch);
   const { store, workload, requestedSpec, problems, warnings } =
     await prepareLaunch(
       context,
@@ -347,6 +338,18 @@ function withSpec(
     [ANNOTATIONS.requestedBy]: requestedBy,
   };
   return { ...schedule, metadata: { ...metadata, annotations }, spec };
+}
+
+function assertMaySchedule(
+  { namespacePermissions, credentials }: CallContext,
+  { cluster, namespace, pipeline }: LaunchRequest,
+): Promise<void> {
+  return namespacePermissions.assertAllowed(
+    credentials,
+    agentWorkloadSchedulePermission,
+    [{ cluster, namespace, template: pipeline }],
+    `schedule ${pipeline.name}`,
+  );
 }
 
 function assertValid(problem: string | undefined): void {

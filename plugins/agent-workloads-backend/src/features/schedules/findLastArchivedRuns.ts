@@ -8,7 +8,7 @@ import type { LiveSchedule } from './LiveSchedule';
 export async function findLastArchivedRuns(
   history: History,
   schedules: readonly LiveSchedule[],
-  { filter }: AllowedWorkloads,
+  readable: AllowedWorkloads,
 ): Promise<Map<string, RunResult>> {
   const filters = schedules.map(
     ({ resource }): HistoryFilter => ({
@@ -17,7 +17,7 @@ export async function findLastArchivedRuns(
         { column: 'namespace', values: [resource.namespace] },
         { schedule: resource.name },
         { column: 'state', values: ['Completed', 'Failed', 'Rejected'] },
-        ...(filter ? [filter] : []),
+        readable.getFilter(resource) ?? { allOf: [] },
       ],
     }),
   );

@@ -36,7 +36,11 @@ import {
   toLiveSchedule,
   type LiveSchedule,
 } from './LiveSchedule';
-import { type StoredSchedule, getScheduleDenials } from './access';
+import {
+  type StoredSchedule,
+  getScheduleDenials,
+  mayEditSchedule,
+} from './access';
 import { findLastArchivedRuns } from './findLastArchivedRuns';
 
 interface ScheduleViewer extends Omit<ScheduleContext, 'lastArchivedRuns'> {
@@ -171,9 +175,7 @@ async function resolveViewer(context: CallContext): Promise<ScheduleViewer> {
       liveWorkloads.list.read(now).newestFirst,
       readable,
     ),
-    mayEdit: ({ resource }) =>
-      permissions.schedulable.includes(resource) &&
-      permissions.launchable.includes(resource),
+    mayEdit: entry => mayEditSchedule(entry, permissions),
     getRefusals: entry => getScheduleDenials(entry, { person, ...permissions }),
   };
 }

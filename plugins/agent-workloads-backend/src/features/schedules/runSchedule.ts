@@ -23,7 +23,7 @@ import type { CallContext } from '../../core/wiring/createCoreServices';
 import { createScheduledWorkload } from './launchScheduled';
 import {
   assertGenerationMatches,
-  assertMayLaunch,
+  assertScheduleAllowed,
   assertUser,
   readSchedule,
   type StoredSchedule,
@@ -43,7 +43,7 @@ export async function runSchedule(
   const { credentials, clock } = context;
   const person = await assertUser(context);
   const stored = await readSchedule(context, ref);
-  await assertMayLaunch(context, ref);
+  await assertScheduleAllowed(context, stored, ['run', 'launch']);
   const { store, schedule } = stored;
   const { cluster, namespace } = ref;
   const by = person.userEntityRef;

@@ -11,7 +11,10 @@ import {
 } from '../../core/api/masking/disclosure';
 import { maskSpec } from '../../core/api/masking/maskParameters';
 import type { AllowedNamespaces } from '../../core/api/permissions/NamespacePermissions';
-import { toResourceRef } from '../../core/api/permissions/resource';
+import {
+  toResourceRef,
+  toResourceView,
+} from '../../core/api/permissions/resource';
 import type { PipelineTitleLookup } from '../../core/api/workloads/collectFilterValues';
 import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
 import { summarizeRunWait } from '../../core/api/workloads/showRunWait';
@@ -70,7 +73,7 @@ export function toScheduleSummary(
   const timingProblem = findTimingProblem(spec);
   const problem = describeScheduleProblem(live);
   return {
-    ...resource,
+    ...toResourceView(resource),
     // Not in `resource`, because permission rules see no such owner in its runs either.
     owner:
       resource.owner ??

@@ -2,6 +2,7 @@ import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workload
 import { listRefProblems } from '../../core/api/workloads/ApproverValidator';
 import type { Connection } from '../../core/domain/pipeline/connected/Connection';
 import {
+  EVERY_USER,
   isUserOrGroup,
   listLaunchers,
 } from '../../core/domain/pipeline/connected/launchers';
@@ -53,9 +54,9 @@ export async function checkLaunchers(context: {
     new Set(list.flatMap(entry => [...(users.get(entry) ?? [entry])]));
   for (const { kind, metadata } of listConnectedTemplates(store, connection)) {
     const { name } = metadata;
-    const [first, ...others] = listLaunchers(connection, { kind, name }).map(
-      expand,
-    );
+    const [first, ...others] = listLaunchers(connection, { kind, name })
+      .filter(list => !list.includes(EVERY_USER))
+      .map(expand);
     if (first && ![...first].some(one => others.every(set => set.has(one))))
       report(name, [
         'Several entries with launchers match this template, and nobody is in all of them',
@@ -65,7 +66,7 @@ export async function checkLaunchers(context: {
 }
 
 /** What a launcher would mean if it were a short ref, as in a catalog file's `owner`. */
-function listFullRefs(launcher: string): string[] {
+export function listFullRefs(launcher: string): string[] {
   const [, namespace = 'default', name] =
     /^(?:([-\w]+)\/)?([-\w.]+)$/.exec(launcher) ?? [];
   return name

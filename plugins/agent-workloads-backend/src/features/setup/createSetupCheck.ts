@@ -37,6 +37,7 @@ import {
   GitServers,
   PullRequestStore,
 } from '../pullRequests';
+import { checkAdministrators } from './checkAdministrators';
 import { checkRestore } from './checkRestore';
 import { checkChangePipeline } from './checkChangePipeline';
 import { checkRecoveryFlags } from './checkRecoveryFlags';
@@ -131,6 +132,7 @@ export function createSetupCheck(
           lines: [
             ...(visible.isDenied ? [NO_PERMISSION] : []),
             ...(usage.hasGates ? checkSignInClaim(person) : []),
+            ...(visible.isDenied ? [] : await checkAdministrators(services)),
             ...(await backendChecks),
             ...(credentials
               ? await checkRecoveryFlags(services.catalog, credentials)

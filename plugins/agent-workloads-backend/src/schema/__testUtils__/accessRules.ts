@@ -245,7 +245,7 @@ export const ACCESS_RULES: Record<string, AccessRule> = {
     })),
     reveals: ['artifact.read'],
   },
-  getGateReport: list(['environment.read']),
+  getGateReport: list(['environment.read', 'read']),
   getInsights: list(['read']),
   createWorkload: users(['create'], ({ launch }) => ({ body: launch('new') })),
   getWorkload: anyone(['read'], run('waiting')),

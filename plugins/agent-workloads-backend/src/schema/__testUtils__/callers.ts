@@ -8,6 +8,7 @@ import {
 
 export const REQUIRED_CLAIM = 'interactive';
 export const LISTED_SERVICE = 'external:ci';
+export const UNLISTED_SERVICE = 'external:other';
 
 function withToken(user: string, claims: object): BackstageCredentials {
   const payload = Buffer.from(JSON.stringify(claims)).toString('base64url');
@@ -22,7 +23,7 @@ export const CREDENTIALS = {
   'an OAuth client of a user': user => withToken(user, {}),
   'a service acting for a user': user =>
     mockCredentials.user(user, { actor: { subject: 'plugin:scaffolder' } }),
-  'a service': () => mockCredentials.service('external:other'),
+  'a service': () => mockCredentials.service(UNLISTED_SERVICE),
   'a service in approvals.services': () =>
     mockCredentials.service(LISTED_SERVICE),
 } satisfies Record<string, (user: string) => BackstageCredentials>;

@@ -14,12 +14,7 @@ import { aDagSpec, advanceWorkflow } from '../../testUtils/advanceWorkflow';
 import { allowIf, CREDENTIALS } from './callers';
 import { PullRequestStore } from '../../features/pullRequests';
 import { listOperations } from './listOperations';
-import {
-  startPortal,
-  type Call,
-  type Engines,
-  type Portal,
-} from './startPortal';
+import { OWNER, startPortal, type Call, type Portal } from './startPortal';
 
 /** Ada requests everything, and Grace approves. Linus has done nothing. */
 export const ADA = 'user:default/ada';
@@ -44,6 +39,7 @@ export const aLaunch = (
   pipeline: { name: pipeline },
   ...(pipeline !== 'change' &&
     !isConnected && { targetUrls: ['https://shop.example/'] }),
+  ...(isConnected && { parameters: { employee: 'E-1042' } }),
 });
 export const BATCH = {
   launch: aLaunch(undefined, 'change'),
@@ -68,7 +64,7 @@ export type BusyPortal = Awaited<ReturnType<typeof startBusyPortal>>;
  * With a connection, it has those that a connected namespace can have.
  */
 export async function startBusyPortal(
-  engines: Engines,
+  engines: Parameters<typeof startPortal>[1],
   connection?: Partial<Connection>,
 ) {
   const portal = await startPortal('demo', engines);
@@ -161,15 +157,28 @@ function putConnection({ store }: Portal, settings: Partial<Connection>): void {
   store.connect(connection);
   for (const name of [PIPELINE, 'runaway']) {
     const template = aPipeline(name);
-    store.put({ ...template, spec: { ...template.spec, arguments: {} } });
+    const parameters = [{ name: 'employee', value: 'E-1000' }];
+    store.put({
+      ...template,
+      spec: { ...template.spec, arguments: { parameters } },
+    });
   }
-  store.cronWorkflows.receive(aCronWorkflow({ name: 'backup' }), false);
+  const cron = aCronWorkflow({ name: 'backup' });
+  const workflowSpec = {
+    ...cron.spec?.workflowSpec,
+    arguments: { parameters: [{ name: 'employee', value: 'E-1043' }] },
+  };
+  store.cronWorkflows.receive(
+    { ...cron, spec: { ...cron.spec, workflowSpec } },
+    false,
+  );
 }
 
 function putEnvironment({ store, objects }: Portal): void {
   const environment = anEnvironment({
     allowed_repositories: 'https://git.example.com/acme',
   });
+  environment.metadata.annotations = { [ANNOTATIONS.owner]: OWNER };
   objects.put({ ...store.put(environment) });
   objects.put({
     apiVersion: 'v1',

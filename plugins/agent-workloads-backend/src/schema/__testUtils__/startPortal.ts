@@ -1,20 +1,28 @@
 import { randomUUID } from 'node:crypto';
 import type {
   BackstageCredentials,
+  BackstageUserPrincipal,
   HttpAuthService,
 } from '@backstage/backend-plugin-api';
 import { AuthenticationError, NotAllowedError } from '@backstage/errors';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import type { Request } from 'express';
+import type { BackstageServices } from '../../core/wiring/backstageServices';
 import { InMemoryArtifactStore } from '../../core/wiring/__testUtils__/InMemoryArtifactStore';
 import { generatePrivateKey, Signer } from '../../features/attestation/Signer';
 import { InMemoryObjects } from '../../features/provisioning/__testUtils__/InMemoryObjects';
 import { FakeClock, InMemoryClusterStore } from '../../testUtils';
+import { SILENT_LOGGER } from '../../testUtils/backstageStubs';
 import type { TestBackendOptions } from '../../testUtils/createTestBackend';
 import { InMemoryLeaseNote } from '../../testUtils/InMemoryLeaseNote';
 import { readTables } from '../../testUtils/openTestDatabase';
 import { serveTestBackend } from '../../testUtils/serveTestBackend';
-import { LISTED_SERVICE, REQUIRED_CLAIM, type Policy } from './callers';
+import {
+  LISTED_SERVICE,
+  REQUIRED_CLAIM,
+  UNLISTED_SERVICE,
+  type Policy,
+} from './callers';
 import type { Operation } from './listOperations';
 
 /** The parts of a request. `cluster` and `namespace` are `embedded` and `demo`. */
@@ -32,13 +40,31 @@ export interface Caller {
 export type Portal = Awaited<ReturnType<typeof startPortal>>;
 export type Engines = Pick<TestBackendOptions, 'policy' | 'openRegoEngine'>;
 
+/** The only administrator among users. Ada's team owns the namespace. */
+export const ADMINISTRATOR = 'user:default/root';
+export const OWNER = 'group:default/platform';
+const TEAMS: Partial<Record<string, string>> = {
+  'user:default/ada': OWNER,
+  'user:default/eve': 'group:default/other',
+};
+
+type Action = Parameters<BackstageServices['actionsRegistry']['register']>[0];
+
 const signer = new Signer(generatePrivateKey());
 
 /**
  * The backend on an empty cluster, for one call at a time. Backstage's default auth policy is off, so each route must
  * refuse callers by itself.
  */
-export async function startPortal(namespace: string, engines: Engines) {
+export async function startPortal(
+  namespace: string,
+  {
+    administrators = ['*', LISTED_SERVICE, UNLISTED_SERVICE],
+    ...engines
+  }: Engines & {
+    /** By default, only the policy limits callers. */ administrators?: string[];
+  },
+) {
   const clock = new FakeClock('2026-11-23T12:10:00Z');
   const now = () => clock.now();
   const store = new InMemoryClusterStore({ namespaces: [namespace], now });
@@ -48,6 +74,7 @@ export async function startPortal(namespace: string, engines: Engines) {
   ];
   const stopNote = new InMemoryLeaseNote();
   const sent: unknown[] = [];
+  const actions = new Map<string, Action>();
   let current: Caller | undefined;
   const getCaller = (): Caller => {
     if (!current) throw new Error('Nobody is calling');
@@ -73,6 +100,7 @@ export async function startPortal(namespace: string, engines: Engines) {
     connection: { store, stopNote, provisioner: objects },
     settings: { defaultApprovers: ['group:default/risk'] },
     config: {
+      administrators,
       provisioning: { namespaces: ['demo'] },
       approvals: {
         cluster: 'embedded',
@@ -83,6 +111,17 @@ export async function startPortal(namespace: string, engines: Engines) {
     },
     backstage: {
       httpAuth,
+      actionsRegistry: {
+        register: action =>
+          void actions.set(action.name, action as unknown as Action),
+      },
+      userInfo: {
+        async getUserInfo({ principal }) {
+          const { userEntityRef } = principal as BackstageUserPrincipal;
+          const team = TEAMS[userEntityRef] ?? userEntityRef;
+          return { userEntityRef, ownershipEntityRefs: [userEntityRef, team] };
+        },
+      },
       notifications: { send: async message => void sent.push(message) },
       permissions: {
         authorizeConditional: async queries =>
@@ -123,6 +162,19 @@ export async function startPortal(namespace: string, engines: Engines) {
         body: JSON.stringify(call.body),
       });
       return { status: response.status, text: await response.text() };
+    },
+    /** The names of the MCP tools. */
+    tools: [...actions.keys()],
+    /** Answers like a route: with 200 and the tool's output, or with the error's name and message. */
+    async callTool(name: string, input: object, caller: Caller) {
+      current = caller;
+      const tool = actions.get(name);
+      if (!tool) throw new Error(`There is no tool ${name}`);
+      const context = { input, ...caller, logger: SILENT_LOGGER };
+      return tool.action(context as never).then(
+        (result: unknown) => ({ status: 200, text: JSON.stringify(result) }),
+        (error: Error) => ({ status: 400, text: String(error) }),
+      );
     },
     /** Everything that a call could change. */
     async readState() {

@@ -3,7 +3,6 @@ import { Readable } from 'node:stream';
 import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import {
   ConflictError,
-  NotAllowedError,
   NotFoundError,
   ServiceUnavailableError,
 } from '@backstage/errors';
@@ -103,11 +102,7 @@ export function assertCanReadArtifacts(
   permitted: AllowedWorkloads,
   workload: WorkloadResource,
 ): void {
-  const { name } = agentWorkloadArtifactReadPermission;
-  if (!permitted.includes(workload))
-    throw new NotAllowedError(
-      `You can't view the files of ${workload.name}. You need the permission ${name}`,
-    );
+  permitted.assertAllowed(workload, `read the files of ${workload.name}`);
 }
 
 export async function listArtifacts(

@@ -27,12 +27,10 @@ export async function listEntityWorkloads(
   const { callers, clusters, credentials } = context;
   const { cluster, namespace, pipeline, kubernetesId } = query;
   const { entityRef, kubernetesNamespace, limit = DEFAULT_LIMIT } = query;
-  const [caller, access] = await Promise.all([
+  const [caller, viewer] = await Promise.all([
     callers.resolve(credentials, VALUE_PERMISSIONS),
     context.namespacePermissions.getView(credentials),
   ]);
-  const launcher = caller.person ?? callers.toServiceLauncher(credentials);
-  const viewer = { ...access, launcher };
   const view = buildViewContext(context, caller);
   const scope = getEntityScope(query, readInventory(clusters, viewer));
   const [found, changePipeline] = await Promise.all([
@@ -53,7 +51,7 @@ export async function listEntityWorkloads(
     clusters,
     scope.queries,
     [...found.map(({ snapshot }) => snapshot.resource), ...scope.places],
-    access.visible,
+    viewer.visible,
   );
   const labeled = { kubernetesId, namespace: kubernetesNamespace };
   return {

@@ -1,6 +1,8 @@
-import type {
-  DecidedGate,
-  GateReport,
+import type { Knex } from 'knex';
+import {
+  agentWorkloadReadPermission,
+  type DecidedGate,
+  type GateReport,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   groupGateStatistics,
@@ -19,8 +21,11 @@ import type {
 import { redactName } from '../../domain/run/masking/redactText';
 import { isStartGate } from '../../domain/run/start/startGateId';
 import { getDisclosure } from '../masking/disclosure';
+import type { AllowedWorkloads } from '../permissions/WorkloadPermissions';
+import { applyFilter } from '../../storage/history/filterSql';
 import type { CallerWith } from '../workloads/CallerResolver';
 import { VALUE_PERMISSIONS } from '../workloads/readWorkloads';
+import { toGateResource } from './toGateResource';
 import { searchDecidedGates, withDecidedRuns } from './decidedRuns';
 
 const DAY_MS = 86_400_000;
@@ -64,9 +69,10 @@ export async function listDecidedGates(
   );
   context.audience.add(caller);
   const names = getClusterNames(context);
-  const clusters = [...names].flatMap(([uid, name]) =>
-    clusterFilter === undefined || clusterFilter === name ? [uid] : [],
-  );
+  const readable = selectReadable(context, caller.readable, {
+    ...scope,
+    cluster: clusterFilter,
+  });
   const items: DecidedGate[] = [];
   const toPage = async (end?: Position) => ({
     items: withRuns ? await withDecidedRuns(context, items, caller) : items,
@@ -74,19 +80,17 @@ export async function listDecidedGates(
   });
   let last = decodeGateCursor(cursor);
   for (let read = 0; read < MAX_SCANNED_ROWS; read += PAGE_SIZE) {
-    const rows = (await listRowsAfter(context, last, clusters, scope)).map(
-      row => {
-        const gate: GateEvaluation = JSON.parse(row.record);
-        const cluster = names.get(row.cluster_uid);
-        return {
-          position: { ...gate, nodeId: row.node_id },
-          item:
-            cluster === undefined
-              ? undefined
-              : toDecidedGate(context, { ...row, cluster }, gate, caller),
-        };
-      },
-    );
+    const rows = (await listRowsAfter(readable, last, scope)).map(row => {
+      const gate: GateEvaluation = JSON.parse(row.record);
+      const cluster = names.get(row.cluster_uid);
+      return {
+        position: { ...gate, nodeId: row.node_id },
+        item:
+          cluster === undefined
+            ? undefined
+            : toDecidedGate(context, { ...row, cluster }, gate, caller),
+      };
+    });
     const matches = q
       ? await searchDecidedGates(
           context,
@@ -110,13 +114,14 @@ export async function listDecidedGates(
 function toDecidedGate(
   { clusters }: CoreServices,
   { cluster, pipeline, outcome }: GateEvaluationRow & { cluster: string },
-  { input, ...gate }: GateEvaluation,
+  gate: GateEvaluation,
   caller: CallerWith<'readable' | 'values' | 'logs'>,
 ): DecidedGate | undefined {
+  const { input } = gate;
   const { requester } = input;
-  const { objective, owner, namespace, name } = input.workload;
+  const { objective, namespace, name } = input.workload;
   const ref = { cluster, namespace, name };
-  const resource = { ...ref, owner, requester };
+  const resource = toGateResource({ cluster, pipeline }, gate);
   if (!caller.readable.includes(resource)) return undefined;
   // Older releases didn't mark the gates of a connected namespace.
   const found = clusters.get(cluster)?.resolve(namespace, []);
@@ -145,16 +150,21 @@ function toDecidedGate(
   };
 }
 
-/** How the gates of the last days ended, in the environments that the caller may see. */
+/** How the gates of the last days ended, among the runs and environments that the caller may see. */
 export async function getGateReport(
   context: CallContext,
   days: number,
 ): Promise<GateReport> {
-  const { db, namespacePermissions, clock } = context;
-  const visible = await namespacePermissions.getVisible(context.credentials);
+  const { credentials, permissions, namespacePermissions, clock } = context;
+  const [visible, { readable }] = await Promise.all([
+    namespacePermissions.getVisible(credentials),
+    permissions.authorize(credentials, {
+      readable: agentWorkloadReadPermission,
+    }),
+  ]);
   const names = getClusterNames(context);
   const since = new Date(clock.now().getTime() - days * DAY_MS);
-  const rows: GateEvaluationRow[] = await db<GateEvaluationRow>('gate_cases')
+  const rows: GateEvaluationRow[] = await selectReadable(context, readable, {})
     .where('at', '>=', since.toISOString())
     .orderBy('at', 'desc')
     .limit(MAX_REPORT_GATES)
@@ -180,21 +190,41 @@ export async function getGateReport(
 
 /** The newest gates after a position. Several gates can end in the same second. */
 async function listRowsAfter(
-  services: CoreServices,
+  readable: Knex.QueryBuilder,
   last: Position | undefined,
-  clusters: string[],
   scope: { namespace?: string; pipeline?: string },
 ): Promise<GateEvaluationRow[]> {
-  const rows = services
-    .db<GateEvaluationRow>('gate_cases')
-    .whereIn('cluster_uid', clusters)
-    .orderBy(NEWEST_FIRST)
-    .limit(PAGE_SIZE);
+  const rows = readable.clone().orderBy(NEWEST_FIRST).limit(PAGE_SIZE);
   for (const column of ['namespace', 'pipeline'] as const)
     if (scope[column] !== undefined) rows.where(column, scope[column]);
   if (last)
     rows.whereRaw(AFTER_CURSOR_SQL, [last.at, last.workflowUid, last.nodeId]);
   return rows;
+}
+
+/** The ended gates of the runs that the caller may read. The rows name their cluster by its UID, and filters by its name. */
+function selectReadable(
+  services: CoreServices,
+  readable: AllowedWorkloads,
+  scope: { cluster?: string; namespace?: string },
+): Knex.QueryBuilder {
+  const clusters = [...getClusterNames(services)].filter(
+    ([, name]) => name === (scope.cluster ?? name),
+  );
+  const gates = services.db('gate_cases').whereIn(
+    'cluster_uid',
+    clusters.map(([uid]) => uid),
+  );
+  const filter = readable.getFilter(scope);
+  if (!filter || clusters.length === 0) return gates;
+  const cases = clusters.map(() => 'when ? then ?').join(' ');
+  const cluster = services.db.raw(
+    `case cluster_uid ${cases} end as cluster`,
+    clusters.flat(),
+  );
+  const query = services.db.from(gates.select('*', cluster).as('gates'));
+  applyFilter(query, filter);
+  return query;
 }
 
 function getClusterNames(services: CoreServices): Map<string, string> {

@@ -8,7 +8,6 @@ import {
 import { ignoreNotFound } from '../../runtime/ignoreNotFound';
 import type { ReadContext } from '../artifacts/readArtifacts';
 import type { WorkloadRef } from '../permissions/resource';
-import { formatMissingPermission } from '../workloads/buildRunControls';
 import { revokeApprovals } from '../workloads/controlWorkload';
 import { loadAttempt } from '../workloads/readWorkloads';
 import { wasCarriedOut } from './findRevocation';
@@ -24,7 +23,7 @@ export async function revokeRemovedRequest(
   if (!found) return undefined;
   if (!found.permittedUser)
     throw new NotAllowedError(
-      formatMissingPermission(agentWorkloadDeletePermission),
+      found.refusal ?? 'Only users can revoke approvals',
     );
   await revokeApprovals(context, [ref], found.permittedUser);
   return { changed: true, message: 'The approval was revoked' };
@@ -48,7 +47,7 @@ export async function withCanRevoke(
 async function findRevocable(
   context: ReadContext,
   ref: RequestRef,
-): Promise<{ permittedUser?: string } | undefined> {
+): Promise<{ permittedUser?: string; refusal?: string } | undefined> {
   const { callers, credentials, execution } = context;
   if (!isRequestId(ref.name)) return undefined;
   const request = await execution.requests.get(ref.name);
@@ -63,7 +62,9 @@ async function findRevocable(
   const { person, deletable } = await callers.resolve(credentials, {
     deletable: agentWorkloadDeletePermission,
   });
-  return deletable.includes(attempt.resource)
-    ? { permittedUser: person?.userEntityRef }
-    : {};
+  const refusal = deletable.findRefusal(
+    attempt.resource,
+    'revoke this approval',
+  );
+  return refusal ? { refusal } : { permittedUser: person?.userEntityRef };
 }

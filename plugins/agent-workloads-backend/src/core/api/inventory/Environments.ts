@@ -6,8 +6,15 @@ import {
   type EnvironmentView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ClusterStore, ConfigMap } from '../../kube/ClusterStore';
-import type { NamespaceAccess } from '../permissions/NamespacePermissions';
-import { toNamespaceRef } from '../permissions/namespaceResource';
+import type {
+  NamespaceAccess,
+  NamespaceDecision,
+} from '../permissions/NamespacePermissions';
+import {
+  toNamespaceRef,
+  type NamespaceRef,
+} from '../permissions/namespaceResource';
+import { readRoleAnnotations } from '../permissions/roles/readRoleAnnotations';
 import type { Clusters } from '../../kube/Clusters';
 import { readCatalogMetadata } from './readCatalogMetadata';
 
@@ -30,11 +37,21 @@ export function listEnvironments(
         .map(configMap => toEnvironmentView(store, configMap)),
     )
     .filter(environment => visible.includes(environment))
-    .map(view => ({ ...view, mayLaunch: launchable.includes(view) }))
+    .map(view => ({ ...view, ...describeLaunchAccess(launchable, view) }))
     .sort((a, b) => toNamespaceRef(a).localeCompare(toNamespaceRef(b), 'en'));
 }
 
-/** Whether only governors and platform engineers may apply pipelines there. */
+export function describeLaunchAccess(
+  launchable: NamespaceDecision,
+  ref: NamespaceRef,
+): Pick<EnvironmentView, 'mayLaunch' | 'launchRefusal'> {
+  const launchRefusal = launchable.findRefusal(ref, 'launch runs here');
+  return launchRefusal
+    ? { mayLaunch: false, launchRefusal }
+    : { mayLaunch: true };
+}
+
+/** Whether only administrators may apply pipelines there. */
 export function restrictsPipelines(
   clusters: Clusters,
   { cluster, namespace }: Pick<EnvironmentView, 'cluster' | 'namespace'>,
@@ -60,6 +77,7 @@ export function toEnvironmentView(
   const { namespace, annotations } = metadata;
   const description = annotations?.[ANNOTATIONS.description];
   const { owner, system, external } = readCatalogMetadata(metadata);
+  const { launchers } = readRoleAnnotations(metadata);
   const readSecrets = listReadSecrets(
     annotations?.[ANNOTATIONS.secretsBeforeGate],
   );
@@ -69,6 +87,7 @@ export function toEnvironmentView(
     title: readEnvironmentTitle({ metadata }),
     ...(description && { description }),
     ...(owner && { owner }),
+    ...(launchers.length > 0 && { launchers }),
     ...(system && { system }),
     ...(data?.bucket && { bucket: data.bucket }),
     ...(external && { external }),

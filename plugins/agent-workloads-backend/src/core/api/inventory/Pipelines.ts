@@ -1,5 +1,4 @@
 import {
-  agentWorkloadCreatePermission,
   ANNOTATIONS,
   LABELS,
   type ListPipelinesQuery,
@@ -49,12 +48,7 @@ import { readPreselected } from '../../domain/pipeline/preselected';
 import { readParameterTypes } from './readParameterTypes';
 import { readEnvironmentTitle } from './Environments';
 import { createTemplateLookup, findEnvironment } from '../../kube/templates';
-import type { Connection } from '../../domain/pipeline/connected/Connection';
-import {
-  findLauncherDenial,
-  listLaunchers,
-  type Launcher,
-} from '../../domain/pipeline/connected/launchers';
+import { withLaunchAccess } from './withLaunchAccess';
 import { readTemplateKubernetesId } from '../../domain/run/kubernetesId';
 import { toConnectedPipelineView } from './toConnectedPipelineView';
 
@@ -77,20 +71,15 @@ export function listPipelines(
   { settings, ...caller }: PipelineCaller & { settings: LaunchSettings },
 ): { items: PipelineView[]; total?: number } {
   const toView = ({ store, template, namespace }: FoundPipeline) => {
-    const view = withLaunchers(
-      toPipelineViewSafely(store, template, namespace, settings),
-      getConnection(store, namespace),
-      caller.launcher,
-    );
-    const mayLaunch = caller.launchable.includes(view);
+    const view = toPipelineViewSafely(store, template, namespace, settings);
     const configMap = findEnvironment(store, namespace);
     return {
-      ...view,
+      ...withLaunchAccess(view, caller.launchable),
       ...(configMap && {
-        environment: { title: readEnvironmentTitle(configMap), mayLaunch },
-      }),
-      ...(!mayLaunch && {
-        problems: [formatLaunchDenial(namespace), ...view.problems],
+        environment: {
+          title: readEnvironmentTitle(configMap),
+          mayLaunch: caller.launchable.includes(view),
+        },
       }),
     };
   };
@@ -98,26 +87,6 @@ export function listPipelines(
   if (query.limit === undefined) return { items: found.map(toView) };
   const items = paginatePipelines(found, query).map(toView);
   return { items, total: found.length };
-}
-
-function withLaunchers(
-  view: PipelineView,
-  connection: Connection | undefined,
-  launcher: Launcher,
-): PipelineView {
-  const launchers = listLaunchers(connection, view);
-  if (launchers.length === 0) return view;
-  const denial = findLauncherDenial(connection, view, launcher);
-  return {
-    ...view,
-    launchers,
-    isLauncher: !denial,
-    problems: denial ? [denial, ...view.problems] : view.problems,
-  };
-}
-
-function formatLaunchDenial(namespace: string): string {
-  return `You can't launch runs in ${namespace}. You need the permission ${agentWorkloadCreatePermission.name} there`;
 }
 
 /** Not every cluster validates templates. An invalid one must not hide the others. */

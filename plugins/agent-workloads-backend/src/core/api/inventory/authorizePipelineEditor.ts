@@ -3,7 +3,6 @@ import {
   agentWorkloadManifestApplyPermission,
   agentWorkloadPipelineApplyPermission,
   agentWorkloadPipelineGovernPermission,
-  LABELS,
   type PipelineView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
@@ -13,27 +12,26 @@ import {
 import {
   findPipelineManager,
   isPartOfEnvironment,
-  type ManagedPipeline,
 } from '../../domain/pipeline/findPipelineManager';
 import {
   mayEditPipeline,
   type PipelineEditor,
 } from '../../domain/pipeline/pipelineEditor';
+import { includesLauncher } from '../../domain/pipeline/connected/launchers';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import type { CoreServices } from '../../wiring/createCoreServices';
-import type { AllowedNamespaces } from '../permissions/NamespacePermissions';
-import { includesRef } from '../permissions/refs';
+import type { NamespaceDecision } from '../permissions/NamespacePermissions';
+import { listPipelineTeam } from '../permissions/roles/Team';
 import type { Person } from '../workloads/CallerResolver';
 import { restrictsPipelines } from './Environments';
-import { findPipelineOwner } from './findPipelineOwner';
 
 /** What decides which pipelines a caller may change. */
 export interface PipelineAccess {
   /** Absent for services, which can't change pipelines. */
   person?: Person;
-  pipelines: AllowedNamespaces;
-  governed: AllowedNamespaces;
-  platform: AllowedNamespaces;
+  pipelines: NamespaceDecision;
+  governed: NamespaceDecision;
+  platform: NamespaceDecision;
 }
 
 /** Writes pass `fresh`, because the user may have just left the team. */
@@ -44,11 +42,15 @@ export async function authorizePipelineEditor(
 ): Promise<PipelineAccess> {
   const [person, allowed] = await Promise.all([
     callers.resolvePerson(credentials, fresh),
-    namespacePermissions.authorize(credentials, {
-      pipelines: agentWorkloadPipelineApplyPermission,
-      governed: agentWorkloadPipelineGovernPermission,
-      platform: agentWorkloadManifestApplyPermission,
-    }),
+    namespacePermissions.authorize(
+      credentials,
+      {
+        pipelines: agentWorkloadPipelineApplyPermission,
+        governed: agentWorkloadPipelineGovernPermission,
+        platform: agentWorkloadManifestApplyPermission,
+      },
+      { fresh },
+    ),
   ]);
   return { person, ...allowed };
 }
@@ -58,10 +60,10 @@ export function toPipelineEditor(
   store: ClusterStore,
   namespaces: ReadonlyArray<{ namespace: string }>,
   userEntityRef: string,
-  { person, governed, platform }: PipelineAccess,
+  { governed, platform }: PipelineAccess,
 ): PipelineEditor {
   const cluster = store.name;
-  const refs = [userEntityRef, ...(person?.ownershipEntityRefs ?? [])];
+  const { roles } = governed;
   const isPlatform = namespaces.every(({ namespace }) =>
     platform.includes({ cluster, namespace }),
   );
@@ -70,7 +72,11 @@ export function toPipelineEditor(
       ? PLATFORM_MANAGER
       : getUserFieldManager(userEntityRef),
     mayGovern: namespace => governed.includes({ cluster, namespace }),
-    isOwner: pipeline => includesRef(refs, findOwningTeam(store, pipeline)),
+    getGovernors: namespace => governed.describeHolders({ cluster, namespace }),
+    isOwner: ({ metadata }) => {
+      const team = roles.readTeam({ cluster, namespace: metadata.namespace });
+      return includesLauncher(listPipelineTeam(team, metadata), roles.caller);
+    },
   };
 }
 
@@ -95,7 +101,7 @@ export function describePipelineAccess(
     client => client.store.name === view.cluster && client.provisioner,
   );
   const mayApply =
-    pipelines.includes(view) &&
+    pipelines.includes({ ...view, template: view }) &&
     (!restrictsPipelines(clusters, view) ||
       governed.includes(view) ||
       platform.includes(view));
@@ -109,19 +115,4 @@ export function describePipelineAccess(
     mayRemove:
       canWrite && governed.includes(view) && !managedBy && !partOfEnvironment,
   };
-}
-
-/** Other WorkflowTemplates have no team, because the pipelines of any team may call them. */
-function findOwningTeam(
-  store: ClusterStore,
-  pipeline: ManagedPipeline,
-): string | undefined {
-  const { namespace, labels = {} } = pipeline.metadata;
-  if (labels[LABELS.pipeline] !== 'true') return undefined;
-  try {
-    return findPipelineOwner(store, namespace, pipeline);
-  } catch {
-    // An owner that isn't an entity ref has no members.
-    return undefined;
-  }
 }

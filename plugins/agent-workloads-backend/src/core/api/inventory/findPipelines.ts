@@ -7,10 +7,6 @@ import { readArgoTitle } from '../../domain/argo/argoTitle';
 import type { WorkflowTemplate } from '../../domain/argo/types';
 import { groupBy } from '../../domain/groupBy';
 import type { Connection } from '../../domain/pipeline/connected/Connection';
-import {
-  findLauncherDenial,
-  type Launcher,
-} from '../../domain/pipeline/connected/launchers';
 import { isConnectedPipeline } from '../../domain/pipeline/connected/listedTemplates';
 import { getTargetParameter } from '../../domain/pipeline/target';
 import { readTemplateKubernetesId } from '../../domain/run/kubernetesId';
@@ -20,7 +16,10 @@ import type { ClusterStore } from '../../kube/ClusterStore';
 import { listNamespaces } from '../../kube/namespaces/listNamespaces';
 import { getConnection } from '../../kube/namespaces/getConnection';
 import { findEnvironment, getClusterTemplates } from '../../kube/templates';
-import type { NamespaceAccess } from '../permissions/NamespacePermissions';
+import type {
+  AllowedNamespaces,
+  NamespaceAccess,
+} from '../permissions/NamespacePermissions';
 
 /** A template in a namespace that may launch it. */
 export interface FoundPipeline {
@@ -29,7 +28,10 @@ export interface FoundPipeline {
   template: WorkflowTemplate;
 }
 
-export type PipelineCaller = NamespaceAccess & { launcher: Launcher };
+/** Only the query `mayStop` needs `stoppable`. */
+export type PipelineCaller = NamespaceAccess & {
+  stoppable?: AllowedNamespaces;
+};
 
 const { compare } = new Intl.Collator('en', { numeric: true });
 
@@ -40,8 +42,7 @@ const { compare } = new Intl.Collator('en', { numeric: true });
 export function findPipelines(
   clusters: Clusters,
   query: ListPipelinesQuery,
-  /** Only `mayLaunch` needs the launcher. */
-  caller: NamespaceAccess & { launcher?: Launcher },
+  caller: PipelineCaller,
 ): FoundPipeline[] {
   const words = toSearchWords(query.text);
   return [...clusters.values()]
@@ -58,7 +59,7 @@ export function findPipelines(
       return listTemplates(store, query.namespace).filter(
         found =>
           isIncluded(found.namespace) &&
-          matchesTemplate(found, query, caller.launcher) &&
+          matchesTemplate(found, query, caller) &&
           (words.length === 0 || hasAllWords(words, listSearchTexts(found))),
       );
     });
@@ -165,14 +166,14 @@ function matchesNamespace(
   store: ClusterStore,
   namespace: string,
   query: ListPipelinesQuery,
-  { visible, launchable }: NamespaceAccess,
+  { visible, stoppable }: PipelineCaller,
 ): boolean {
   const ref = { cluster: store.name, namespace };
   return (
     isQueriedNamespace(query, namespace, getConnection(store, namespace)) &&
     matchesEnvironments(store, namespace, query) &&
     visible.includes(ref) &&
-    (!query.mayLaunch || launchable.includes(ref))
+    (query.mayStop !== 'namespace' || stoppable?.includes(ref) === true)
   );
 }
 
@@ -190,20 +191,24 @@ function matchesEnvironments(
 function matchesTemplate(
   { store, namespace, template }: FoundPipeline,
   query: ListPipelinesQuery,
-  launcher: Launcher | undefined,
+  { launchable, stoppable }: PipelineCaller,
 ): boolean {
   const connection = getConnection(store, namespace);
   const { name, annotations } = template.metadata;
   if (name !== (query.name ?? name) || !isPipeline(template, connection))
     return false;
+  const scope = {
+    cluster: store.name,
+    namespace,
+    template: { name, kind: template.kind },
+  };
   const isOffered = () =>
-    connection
-      ? launcher !== undefined &&
-        !findLauncherDenial(connection, { name, kind: template.kind }, launcher)
-      : annotations?.[ANNOTATIONS.launchedBy] !== 'programs';
+    (connection || annotations?.[ANNOTATIONS.launchedBy] !== 'programs') &&
+    launchable.includes(scope);
   try {
     return (
       (!query.mayLaunch || isOffered()) &&
+      (query.mayStop !== 'pipeline' || stoppable?.includes(scope) === true) &&
       (!query.hasTarget || Boolean(getTargetParameter(template))) &&
       (query.kubernetesId === undefined ||
         query.kubernetesId === readTemplateKubernetesId(template))

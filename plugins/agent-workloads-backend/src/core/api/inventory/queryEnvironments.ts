@@ -6,8 +6,7 @@ import type {
 import { hasAllWords, toSearchWords } from '../../domain/searchWords';
 import type { Clusters } from '../../kube/Clusters';
 import { type EnvironmentSource, listEnvironments } from './Environments';
-import type { NamespaceAccess } from '../permissions/NamespacePermissions';
-import { findPipelines } from './findPipelines';
+import { findPipelines, type PipelineCaller } from './findPipelines';
 
 const { compare } = new Intl.Collator('en', { numeric: true });
 
@@ -15,11 +14,12 @@ const { compare } = new Intl.Collator('en', { numeric: true });
 export async function queryEnvironments(
   clusters: Clusters,
   query: ListEnvironmentsQuery,
-  caller: NamespaceAccess,
+  caller: PipelineCaller,
   describe: EnvironmentSource,
 ): Promise<Pick<EnvironmentList, 'items' | 'total' | 'updates'>> {
   const found = listEnvironments(clusters, query, caller)
     .filter(({ mayLaunch }) => mayLaunch || !query.mayLaunch)
+    .filter(each => !query.mayStop || caller.stoppable?.includes(each))
     .filter(createTextFilter(clusters, query, caller));
   if (!query.outdated) {
     const { items, total } = paginate(found, query);
@@ -36,7 +36,7 @@ export async function queryEnvironments(
 function createTextFilter(
   clusters: Clusters,
   { cluster, namespace, text }: ListEnvironmentsQuery,
-  caller: NamespaceAccess,
+  caller: PipelineCaller,
 ): (environment: EnvironmentView) => boolean {
   const words = toSearchWords(text);
   if (words.length === 0) return () => true;

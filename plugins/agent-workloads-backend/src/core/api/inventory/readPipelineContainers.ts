@@ -64,7 +64,9 @@ export async function readPipelineContainers(
   const mask = createTextMask(await context.getSecrets(ref));
   const format = (text: string) => truncate(mask(text), MAX_TEXT_LENGTH);
   // No mask finds every password in a script, so commands need the same permission as the pipeline's form.
-  const showsCommands = editable.includes(ref) && !connection;
+  const showsCommands =
+    editable.includes({ ...ref, template: { name, kind: pipeline.kind } }) &&
+    !connection;
   return {
     items: items.map(({ step, image, command }) => ({
       step,

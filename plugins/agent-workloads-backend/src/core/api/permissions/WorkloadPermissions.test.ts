@@ -5,6 +5,7 @@ import {
   createPermissionRule,
 } from '@backstage/plugin-permission-node';
 import { z } from 'zod';
+import { anAdministrator } from '../../../testUtils/anAdministrator';
 import { agentWorkloadResourceRef } from './resource';
 import { WorkloadPermissions } from './WorkloadPermissions';
 
@@ -31,6 +32,7 @@ it('lets the rules of a portal check the names of workloads', async () => {
         ),
       ],
     }),
+    roles: { resolve: async () => anAdministrator() },
     rules: { getRuleByName: () => isNamed },
   });
   const { readable } = await permissions.authorize(mockCredentials.user(), {
@@ -39,5 +41,7 @@ it('lets the rules of a portal check the names of workloads', async () => {
   const place = { cluster: 'embedded', namespace: 'demo' };
   expect(readable.includes({ ...place, name: 'public-prices' })).toBe(true);
   expect(readable.includes({ ...place, name: 'salaries' })).toBe(false);
-  expect(readable.filter).toEqual({ column: 'name', values: ['public-'] });
+  expect(readable.getFilter()).toEqual({
+    allOf: [{ column: 'name', values: ['public-'] }],
+  });
 });

@@ -1,12 +1,10 @@
-import type {
-  PermissionsRegistryService,
-  PermissionsService,
-} from '@backstage/backend-plugin-api';
+import type { PermissionsRegistryService } from '@backstage/backend-plugin-api';
 import {
   agentWorkloadNamespacePermissions,
   agentWorkloadPermissions,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Clusters } from '../../kube/Clusters';
+import type { Authorizers } from './authorizeBatch';
 import { loadNamespaces } from './loadNamespaces';
 import { NamespacePermissions } from './NamespacePermissions';
 import { agentWorkloadNamespaceResourceRef } from './namespaceResource';
@@ -16,19 +14,25 @@ import { agentWorkloadRules } from './rules';
 import { WorkloadPermissions } from './WorkloadPermissions';
 
 /** Registers the plugin's permissions and rules, and returns the services that check them. */
-export function createPermissions(options: {
-  permissions: PermissionsService;
-  permissionsRegistry: PermissionsRegistryService;
-  clusters: Clusters;
-  /** Loads workloads for conditions that the permission framework evaluates itself. */
-  loadWorkloads(
-    refs: readonly string[],
-  ): Promise<Array<WorkloadResource | undefined>>;
-}): {
+export function createPermissions(
+  options: Authorizers & {
+    permissionsRegistry: PermissionsRegistryService;
+    clusters: Clusters;
+    /** Loads workloads for conditions that the permission framework evaluates itself. */
+    loadWorkloads(
+      refs: readonly string[],
+    ): Promise<Array<WorkloadResource | undefined>>;
+  },
+): {
   permissions: WorkloadPermissions;
   namespacePermissions: NamespacePermissions;
 } {
-  const { permissions, permissionsRegistry: registry, clusters } = options;
+  const {
+    permissions,
+    roles,
+    permissionsRegistry: registry,
+    clusters,
+  } = options;
   registry.addResourceType({
     resourceRef: agentWorkloadResourceRef,
     permissions: agentWorkloadPermissions,
@@ -44,10 +48,12 @@ export function createPermissions(options: {
   return {
     permissions: new WorkloadPermissions({
       permissions,
+      roles,
       rules: registry.getPermissionRuleset(agentWorkloadResourceRef),
     }),
     namespacePermissions: new NamespacePermissions({
       permissions,
+      roles,
       clusters,
       rules: registry.getPermissionRuleset(agentWorkloadNamespaceResourceRef),
     }),

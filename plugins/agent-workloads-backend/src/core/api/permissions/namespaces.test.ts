@@ -8,6 +8,7 @@ import {
   ANNOTATIONS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { anEnvironment, InMemoryClusterStore } from '../../../testUtils';
+import { anAdministrator } from '../../../testUtils/anAdministrator';
 import { agentWorkloadNamespaceConditions } from './policyConditions';
 import { createAgentWorkloadNamespaceConditionalDecision } from './policyConditions';
 import { loadNamespaces } from './loadNamespaces';
@@ -85,6 +86,7 @@ describe('NamespacePermissions', () => {
     const rules = Object.values(agentWorkloadNamespaceRules);
     return new NamespacePermissions({
       permissions,
+      roles: { resolve: async () => anAdministrator() },
       clusters: clustersOfTeamA(),
       rules: {
         getRuleByName: name => {
@@ -119,7 +121,7 @@ describe('NamespacePermissions', () => {
     ).rejects.toMatchObject({
       name: 'NotAllowedError',
       message: expect.stringMatching(
-        /in embedded\/team-b: the permission agentworkload\.manifest\.apply/,
+        /permission agentworkload\.manifest\.apply to do this in team-b/,
       ),
     });
   });

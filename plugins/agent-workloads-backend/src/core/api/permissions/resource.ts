@@ -27,6 +27,12 @@ export interface WorkloadResource extends WorkloadRef {
   owner?: string;
   /** The entity ref of the user who started the latest attempt, so a rerun can change it. Absent if unknown. */
   requester?: string;
+  /** The name of the template that the workload runs. */
+  pipeline?: string;
+  /** Set for a run of an environment, and for an approval request. Not everybody may see those. */
+  privateKind?: 'environment' | 'request';
+  /** The users and groups whom its gates have asked, in lower case, and `service:SUBJECT` if a service requested it. */
+  readers?: readonly string[];
 }
 
 /** Workloads in the permission framework. */
@@ -45,6 +51,17 @@ export function toResourceRef({
   name,
 }: WorkloadRef): string {
   return `${cluster}/${namespace}/${name}`;
+}
+
+/** The fields that the API shows of a run or a schedule. */
+export function toResourceView({
+  cluster,
+  namespace,
+  name,
+  owner,
+  requester,
+}: WorkloadResource): WorkloadRef & { owner?: string; requester?: string } {
+  return { cluster, namespace, name, owner, requester };
 }
 
 /** Reads `cluster/namespace/name`, or `cluster/namespace/name/uid` for one of several with this name. */

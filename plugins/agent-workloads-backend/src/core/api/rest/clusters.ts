@@ -1,6 +1,7 @@
 import type { Router } from 'express';
 import {
   agentWorkloadCreatePermission,
+  agentWorkloadEmergencyStopPermission,
   agentWorkloadEnvironmentDeletePermission,
   agentWorkloadEnvironmentReadPermission,
   agentWorkloadManifestApplyPermission,
@@ -26,6 +27,11 @@ import { readPipelineContainers } from '../inventory/readPipelineContainers';
 import type { CoreServices } from '../../wiring/createCoreServices';
 import type { RouteHelpers } from './handlers';
 import { getValidatedQuery, parseObjectRefParams } from './requestParams';
+import {
+  ANY_NAMESPACE,
+  type NamespaceDecision,
+} from '../permissions/NamespacePermissions';
+import { ONLY_ADMINISTRATORS } from '../permissions/roles/Holders';
 import { isReachable } from '../../kube/Clusters';
 import {
   authorizePipelineEditor,
@@ -105,6 +111,7 @@ export function addClusterRoutes(
         governed: agentWorkloadPipelineGovernPermission,
         changeable: agentWorkloadManifestApplyPermission,
         removable: agentWorkloadEnvironmentDeletePermission,
+        stoppable: agentWorkloadEmergencyStopPermission,
       });
       const describe: EnvironmentSource = async environments => {
         let items: EnvironmentView[] = environments.map(environment => ({
@@ -121,9 +128,11 @@ export function addClusterRoutes(
           items = await source(items);
         return items;
       };
+      const createRefusal = findCreateRefusal(view.changeable);
       return {
         ...(await queryEnvironments(clusters, query, view, describe)),
-        mayCreate: !view.changeable.isDenied,
+        mayCreate: !createRefusal,
+        ...(createRefusal && { createRefusal }),
         incomplete: filterConnectedGaps(
           clusters,
           findInventoryGaps(clusters, query, view.visible),
@@ -146,14 +155,15 @@ export function addClusterRoutes(
     '/pipelines',
     read(async (req, { credentials }) => {
       const query = getValidatedQuery<ListPipelinesQuery>(req);
-      const view = await namespacePermissions.getView(credentials);
+      const view = await namespacePermissions.authorize(credentials, {
+        visible: agentWorkloadEnvironmentReadPermission,
+        launchable: agentWorkloadCreatePermission,
+        stoppable: agentWorkloadEmergencyStopPermission,
+      });
       const access = await authorizePipelineEditor(services, credentials);
-      const launcher =
-        access.person ?? services.callers.toServiceLauncher(credentials);
       const { items, total } = listPipelines(clusters, query, {
         ...view,
         settings,
-        launcher,
       });
       const gaps = filterConnectedGaps(
         clusters,
@@ -172,4 +182,12 @@ export function addClusterRoutes(
       };
     }),
   );
+}
+
+/** A policy with conditions may allow a namespace that doesn't exist yet. */
+function findCreateRefusal(changeable: NamespaceDecision): string | undefined {
+  const what = 'create environments';
+  return changeable.isDenied
+    ? changeable.findRefusal(ANY_NAMESPACE, what)
+    : changeable.roles.findRefusal(ONLY_ADMINISTRATORS, what);
 }

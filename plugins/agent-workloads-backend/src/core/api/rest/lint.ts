@@ -2,6 +2,7 @@ import type { Router } from 'express';
 import { agentWorkloadPipelineApplyPermission } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getClusterOrThrow } from '../../kube/Clusters';
 import { lintPipeline } from '../inventory/lintPipeline';
+import { isRecord } from '../../domain/isRecord';
 import type { WorkflowTemplate } from '../../domain/argo/types';
 import type { CoreServices } from '../../wiring/createCoreServices';
 import type { RouteHelpers } from './handlers';
@@ -27,7 +28,14 @@ export function addLintRoutes(
         await namespacePermissions.assertAllowed(
           credentials,
           agentWorkloadPipelineApplyPermission,
-          [{ cluster: store.name, namespace }],
+          [
+            {
+              cluster: store.name,
+              namespace,
+              template: readTemplateName(manifest),
+            },
+          ],
+          'check pipelines',
         );
       const problems = lintPipeline(manifest, store, namespace);
       const kind = namespace && store.resolve(namespace, []).kind;
@@ -67,4 +75,10 @@ export function addLintRoutes(
       return { problems: [...problems, ...warnings] };
     }),
   );
+}
+
+/** The manifest has not been validated. */
+function readTemplateName(manifest: object): { name: string } {
+  const { metadata } = isRecord(manifest) ? manifest : { metadata: undefined };
+  return { name: isRecord(metadata) ? String(metadata.name) : '' };
 }

@@ -1,6 +1,7 @@
 import { mockCredentials, mockServices } from '@backstage/backend-test-utils';
 import { NotAllowedError } from '@backstage/errors';
-import { assertInteractive, CallerResolver } from './CallerResolver';
+import { resolvePerson } from '../permissions/roles/resolvePerson';
+import { assertInteractive, assertPerson } from './CallerResolver';
 
 const jwt = (claims: object) =>
   `header.${Buffer.from(JSON.stringify(claims)).toString('base64url')}.proof`;
@@ -9,14 +10,13 @@ async function saveRules(
   { token, actor }: { token?: string; actor?: string },
   approvalsConfig: { requiredClaim?: string } = { requiredClaim: 'browser' },
 ) {
-  const callers = new CallerResolver({
+  const services = {
     auth: mockServices.auth(),
     userInfo: mockServices.userInfo(),
     logger: mockServices.logger.mock(),
     members: { getOwnershipRefs: async () => [] },
-    permissions: { authorize: jest.fn() },
     approvalsConfig,
-  });
+  };
   const credentials = {
     ...mockCredentials.user(
       'user:default/ada',
@@ -24,7 +24,8 @@ async function saveRules(
     ),
     token,
   };
-  assertInteractive(await callers.assertPerson(credentials, ''), 'save rules');
+  const person = await resolvePerson(services, credentials, false);
+  assertInteractive(assertPerson({ person }, ''), 'save rules');
 }
 
 describe('the required claim', () => {

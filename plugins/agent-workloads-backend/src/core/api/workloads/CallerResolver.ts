@@ -1,18 +1,11 @@
-import type {
-  AuthService,
-  BackstageCredentials,
-  LoggerService,
-  UserInfoService,
-} from '@backstage/backend-plugin-api';
+import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import { NotAllowedError, ServiceUnavailableError } from '@backstage/errors';
 import {
   agentWorkloadGateDecidePermission,
   agentWorkloadReadPermission,
-  PLUGIN_ID,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { GroupMembership } from '../gates/GroupMembership';
 import { findTokenDenial, type Viewer } from '../gates/viewer';
-import type { ApprovalsConfig } from '../../config/approvalsConfig';
+import type { AuthorizeOptions } from '../permissions/authorizeBatch';
 import type {
   AllowedWorkloads,
   WorkloadPermission,
@@ -20,18 +13,16 @@ import type {
 } from '../permissions/WorkloadPermissions';
 import { includesRef } from '../permissions/refs';
 import type { WorkloadResource } from '../permissions/resource';
-import { hasClaim } from './hasClaim';
+import type { Person } from '../permissions/roles/resolvePerson';
+import type { Roles } from '../permissions/roles/Roles';
+import type { RoleResolver } from '../permissions/roles/RoleResolver';
 
 /** What services need to know about a request. */
 export interface CallOptions {
   credentials: BackstageCredentials;
 }
 
-/** The user behind a request, according to the credentials and the catalog. */
-export interface Person extends Omit<Viewer, 'permitted'> {
-  /** The service that acts on behalf of the user. Undefined if the user calls directly. */
-  actor?: string;
-}
+export type { Person };
 
 /** The permissions that are needed to view gates. */
 export const VIEW_PERMISSIONS = {
@@ -43,20 +34,17 @@ export const VIEW_PERMISSIONS = {
 export type CallerWith<Name extends string> = {
   /** Absent for services. */
   person?: Person;
+  roles: Roles;
 } & Record<Name, AllowedWorkloads>;
 
 export type Caller = CallerWith<keyof typeof VIEW_PERMISSIONS>;
 
 interface Options {
-  auth: AuthService;
-  userInfo: UserInfoService;
-  members: Pick<GroupMembership, 'getOwnershipRefs'>;
-  logger: LoggerService;
+  roles: Pick<RoleResolver, 'resolve'>;
   permissions: Pick<WorkloadPermissions, 'authorize'>;
-  approvalsConfig: Pick<ApprovalsConfig, 'requiredClaim'>;
 }
 
-/** The only place that identifies the caller of a request. Call it once per request. */
+/** Finds the user behind a request, together with their permissions on workloads. */
 export class CallerResolver {
   readonly #options: Options;
 
@@ -64,20 +52,16 @@ export class CallerResolver {
     this.#options = options;
   }
 
-  /**
-   * Pass `person` if already resolved. Decisions pass `fresh`, because the user's groups may have
-   * just changed.
-   */
   async resolve<Name extends string>(
     credentials: BackstageCredentials,
     permissions: Record<Name, WorkloadPermission>,
-    { person, fresh }: { person?: Person; fresh?: boolean } = {},
+    options: AuthorizeOptions = {},
   ): Promise<CallerWith<Name>> {
-    const [caller, allowed] = await Promise.all([
-      person ?? this.resolvePerson(credentials, fresh),
-      this.#options.permissions.authorize(credentials, permissions),
+    const [roles, allowed] = await Promise.all([
+      this.#options.roles.resolve(credentials, options.fresh),
+      this.#options.permissions.authorize(credentials, permissions, options),
     ]);
-    return { person: caller, ...allowed };
+    return { person: roles.person, roles, ...allowed };
   }
 
   /** Throws a NotAllowedError with this message if no person is behind the request. */
@@ -91,74 +75,12 @@ export class CallerResolver {
     );
   }
 
-  /** A service that acts for a user counts as that user, so that listing it doesn't admit everybody who can use it. */
-  async resolveLauncher(
-    credentials: BackstageCredentials,
-    fresh = false,
-  ): Promise<Person | { service: string }> {
-    return (
-      (await this.resolvePerson(credentials, fresh)) ??
-      this.toServiceLauncher(credentials)
-    );
-  }
-
-  /** For a request without a user. An anonymous one gets a subject that no list can contain. */
-  toServiceLauncher(credentials: BackstageCredentials): { service: string } {
-    const { auth } = this.#options;
-    return {
-      service: auth.isPrincipal(credentials, 'service')
-        ? credentials.principal.subject
-        : '',
-    };
-  }
-
   /** Undefined for services. */
   async resolvePerson(
     credentials: BackstageCredentials,
     fresh = false,
   ): Promise<Person | undefined> {
-    const { auth, userInfo, approvalsConfig } = this.#options;
-    if (!auth.isPrincipal(credentials, 'user')) {
-      return undefined;
-    }
-    const { ownershipEntityRefs } = await userInfo.getUserInfo(credentials);
-    const { userEntityRef, actor } = credentials.principal;
-    const groups = await this.#resolveGroups(userEntityRef, {
-      signedIn: ownershipEntityRefs,
-      fresh,
-    });
-    // This plugin calls itself for a user only to run an approved action, and checked the claim at the approval.
-    const requiredClaim =
-      actor?.subject === `plugin:${PLUGIN_ID}`
-        ? undefined
-        : approvalsConfig.requiredClaim;
-    return {
-      userEntityRef,
-      ...groups,
-      actor: actor?.subject,
-      ...(requiredClaim &&
-        !hasClaim(credentials, requiredClaim) && {
-          missingClaim: requiredClaim,
-        }),
-    };
-  }
-
-  /** Falls back to the ownership refs from sign-in if the catalog is unavailable. */
-  async #resolveGroups(
-    user: string,
-    options: { signedIn: string[]; fresh: boolean },
-  ): Promise<Pick<Person, 'ownershipEntityRefs' | 'hasOnlyTokenGroups'>> {
-    const { members, logger } = this.#options;
-    try {
-      const refs = await members.getOwnershipRefs(user, options);
-      return { ownershipEntityRefs: refs ?? options.signedIn };
-    } catch (error) {
-      logger.warn(`Failed to read group membership from the catalog: ${error}`);
-      return {
-        ownershipEntityRefs: options.signedIn,
-        hasOnlyTokenGroups: true,
-      };
-    }
+    return (await this.#options.roles.resolve(credentials, fresh)).person;
   }
 }
 

@@ -40,6 +40,8 @@ import {
 import { getClusterOrThrow, type Clusters } from '../../kube/Clusters';
 import type { PipelineTitleLookup } from './collectFilterValues';
 import { explainLastState } from './explainLastState';
+import { getPrivateKind } from '../../domain/workload/runReaders';
+import { LiveReaders } from './LiveReaders';
 import { WorkloadIndex } from './WorkloadIndex';
 import {
   toArchivedSnapshot,
@@ -91,6 +93,7 @@ export class LiveWorkloads {
   readonly #history: Pick<History, 'get'>;
   /** Archive lookups of the specs that finished runs started with. */
   readonly #startedSpecLoads = new WeakMap<AgentWorkload, Promise<void>>();
+  readonly #readers: LiveReaders;
   /** The index of all live workloads, for list queries. */
   readonly list: WorkloadIndex<LiveWorkload>;
 
@@ -103,6 +106,10 @@ export class LiveWorkloads {
     this.#sealer = options.sealer;
     this.#history = options.history;
     this.list = new WorkloadIndex(this.#clusters, ref => this.find(ref));
+    this.#readers = new LiveReaders({
+      ...options,
+      onChange: ref => this.list.invalidate(ref),
+    });
   }
 
   hasCluster(cluster: string): boolean {
@@ -128,7 +135,10 @@ export class LiveWorkloads {
     if (!store) return undefined;
     const found = this.find(ref);
     if (found) {
-      await this.#loadStartedSpec(found);
+      await Promise.all([
+        this.#loadStartedSpec(found),
+        this.#readers.load(found),
+      ]);
       return this.find(ref);
     }
     const { kind, problem } = store.resolve(ref.namespace, ['workloads']);
@@ -155,6 +165,7 @@ export class LiveWorkloads {
     if (!matchesRefUid(workload, ref)) throw createWorkloadNotFoundError(ref);
     await this.#loadStartedSpec(this.getSnapshot(store, workload));
     const found = this.getSnapshot(store, workload);
+    if (!readable.includes(found.resource)) await this.#readers.load(found);
     if (!readable.includes(found.resource))
       throw createWorkloadNotFoundError(ref);
     return found;
@@ -209,6 +220,7 @@ export class LiveWorkloads {
     const live = this.#buildVerifiedSnapshot(store, stored, workflow);
     this.#sources.set(stored, workflow);
     this.#snapshots.set(stored, live);
+    void this.#readers.load(live);
     // The spec was changed for the next attempt. Load the original in the background, so that lists
     // catch up shortly.
     if (
@@ -232,13 +244,15 @@ export class LiveWorkloads {
     const loading = this.#history.get(key).then(record => {
       if (!record) return;
       const { spec, owner, requester } = record;
+      const kind = getArchivedKind(record);
+      const privateKind = getPrivateKind(kind, spec);
       this.#snapshots.set(stored, {
         ...live,
-        kind: getArchivedKind(record),
+        kind,
         spec,
         workload: { ...live.workload, spec },
         target: () => record.target,
-        resource: { ...live.resource, owner, requester },
+        resource: { ...live.resource, owner, requester, privateKind },
       });
       this.list.invalidate(live.resource);
     });
@@ -303,6 +317,9 @@ export class LiveWorkloads {
         name: metadata.name,
         owner: spec.owner,
         requester: requester.kind === 'known' ? requester.by : undefined,
+        pipeline: spec.orchestration.workflowTemplateRef.name,
+        privateKind: getPrivateKind(kind, spec),
+        readers: this.#readers.collect(store, stored),
       },
       uid: metadata.uid,
       createdAt,

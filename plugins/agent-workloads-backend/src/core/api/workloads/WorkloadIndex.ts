@@ -211,7 +211,8 @@ function computeGroupKey(
 ): { key: string; closesAtMs: number } {
   const { resource, uid, state, standing, openGates, batch, authors } =
     snapshot;
-  const { cluster, namespace, owner, requester } = resource;
+  const { cluster, namespace, owner, requester, privateKind, readers } =
+    resource;
   const closingTimes = openGates.map(({ gate, trusted = gate }) =>
     Number(getClosingTime(trusted) ?? Infinity),
   );
@@ -233,6 +234,10 @@ function computeGroupKey(
       namespace,
       owner,
       requester,
+      // Only in an environment can a pipeline have an owner of its own.
+      snapshot.connection ? '' : resource.pipeline,
+      privateKind,
+      readers,
       state,
       standing,
       summarizeRunWait(snapshot)?.state,

@@ -5,6 +5,7 @@ import {
   InMemoryClusterStore,
   TEST_SEALER,
 } from '../../../testUtils';
+import { allowing } from '../../../testUtils/anAdministrator';
 import { ActiveViewers } from './ActiveViewers';
 import { LiveWorkloads } from './LiveWorkloads';
 import { WorkloadSignals } from './WorkloadSignals';
@@ -42,14 +43,10 @@ function start() {
     store,
     /** This person opens a list, and may read what the group owns, or everything. */
     look(name: string, group?: string) {
-      const all = { includes: () => true, filter: undefined };
       const userEntityRef = `user:default/${name}`;
       audience.add({
         person: { userEntityRef, ownershipEntityRefs: [] },
-        readable: {
-          ...all,
-          includes: ({ owner }) => !group || owner === group,
-        },
+        readable: allowing(({ owner }) => !group || owner === group),
       });
     },
     /** Who hears of a change, and what. */

@@ -10,6 +10,8 @@ import { getAttemptBeginning } from '../../domain/workload/getAttemptBeginning';
 import { computeStanding } from '../../domain/workload/standing';
 import type { WorkloadSeals } from '../../domain/workload/seals/WorkloadSeals';
 import type { AttemptKey, AttemptRecord } from '../../storage/history/History';
+import { listRecordReaders } from '../../storage/history/readersColumn';
+import { getPrivateKind } from '../../domain/workload/runReaders';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import type { WorkloadResource } from '../permissions/resource';
 import type { Workflow } from '../../domain/argo/types';
@@ -132,12 +134,16 @@ export function toGateSnapshots(
 }
 
 /** An archived attempt for the permission framework. */
-export function toArchivedResource({
-  cluster,
-  namespace,
-  name,
-  owner,
-  requester,
-}: AttemptRecord): WorkloadResource {
-  return { cluster, namespace, name, owner, requester };
+export function toArchivedResource(record: AttemptRecord): WorkloadResource {
+  const { cluster, namespace, name, owner, requester } = record;
+  return {
+    cluster,
+    namespace,
+    name,
+    owner,
+    requester,
+    pipeline: record.pipeline.name,
+    privateKind: getPrivateKind(getArchivedKind(record), record.spec),
+    readers: listRecordReaders(record),
+  };
 }

@@ -1,5 +1,6 @@
 import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import { ForwardedError, NotAllowedError } from '@backstage/errors';
+import { agentWorkloadCreatePermission } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Connection } from '../../domain/pipeline/connected/Connection';
 import {
   findLauncherDenial,
@@ -7,31 +8,47 @@ import {
 } from '../../domain/pipeline/connected/launchers';
 import type { TemplateName } from '../../domain/pipeline/connected/listedTemplates';
 import type { GroupMembership } from '../gates/GroupMembership';
-import { assertMembershipKnown, type CallerResolver } from './CallerResolver';
+import type { Holders } from '../permissions/roles/Holders';
+import type { RoleResolver } from '../permissions/roles/RoleResolver';
+import type { NamespaceScope, Roles } from '../permissions/roles/Roles';
 
-/** What checking a template's `launchers` needs. */
+/** What checking who may launch needs. */
 export interface LauncherServices {
-  callers: Pick<CallerResolver, 'resolveLauncher'>;
+  roles: Pick<RoleResolver, 'resolve'>;
   members: Pick<GroupMembership, 'getOwnershipRefs'>;
 }
 
-/** Throws a NotAllowedError if the template has `launchers`, and the caller is not among them right now. */
+/** Throws unless the caller may launch the template right now. Every kind of start checks this, whatever its permission. */
 export async function assertLauncher(
-  { callers }: Pick<LauncherServices, 'callers'>,
+  services: Pick<LauncherServices, 'roles'>,
   credentials: BackstageCredentials,
-  connection: Connection | undefined,
-  template: TemplateName,
+  scope: Required<NamespaceScope>,
 ): Promise<void> {
-  const lists = listLaunchers(connection, template);
-  if (lists.length === 0) return;
-  const launcher = await callers.resolveLauncher(credentials, true);
-  if ('userEntityRef' in launcher)
-    for (const list of lists) assertMembershipKnown(launcher, list);
-  const denial = findLauncherDenial(connection, template, launcher);
-  if (denial) throw new NotAllowedError(denial);
+  const roles = await services.roles.resolve(credentials, true);
+  roles.assertAmong(listLaunchHolders(roles, scope), describeLaunch(scope));
 }
 
-/** The same check at a scheduled time. The author isn't signed in then, so only the catalog knows their groups. */
+/** The same check for a page, which shows the refusal beside a control. */
+export function findLaunchRefusal(
+  roles: Roles,
+  scope: Required<NamespaceScope>,
+): string | undefined {
+  const holders = listLaunchHolders(roles, scope);
+  return roles.findRefusal(holders, describeLaunch(scope));
+}
+
+export function describeLaunch({
+  namespace,
+  template,
+}: Required<NamespaceScope>): string {
+  return `launch ${template.name} in ${namespace}`;
+}
+
+function listLaunchHolders(roles: Roles, scope: NamespaceScope): Holders {
+  return roles.listNamespaceHolders(agentWorkloadCreatePermission, scope);
+}
+
+/** Checks a template's own `launchers` at a scheduled time. The author isn't signed in then, so only the catalog knows their groups. */
 export async function assertAuthorIsLauncher(
   { members }: Pick<LauncherServices, 'members'>,
   author: string,
@@ -55,6 +72,6 @@ export async function assertAuthorIsLauncher(
     : 'The catalog has no such user';
   if (denial)
     throw new NotAllowedError(
-      `The schedule was last saved by ${author}, who may not launch it now. ${denial}. A launcher can take it over by saving it`,
+      `The schedule was last saved by ${author}, who may not launch it now. ${denial}. A launcher in the schedule's team can take it over by saving it`,
     );
 }

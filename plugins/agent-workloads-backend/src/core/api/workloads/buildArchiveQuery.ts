@@ -33,6 +33,7 @@ export function buildArchiveQuery(
     value: string | undefined,
   ): HistoryFilter[] =>
     value === undefined ? [] : [{ column, values: [value] }];
+  const readable = caller.readable.getFilter(query);
   const allOf: HistoryFilter[] = [
     ...equals('cluster', query.cluster),
     ...equals('namespace', query.namespace),
@@ -57,7 +58,7 @@ export function buildArchiveQuery(
     // Archived gates wait for nobody.
     ...(query.waitingForMe === undefined ? [] : [{ anyOf: [] }]),
     ...(query.wait && query.wait !== 'None' ? [{ anyOf: [] }] : []),
-    ...(caller.readable.filter ? [caller.readable.filter] : []),
+    ...(readable ? [readable] : []),
   ];
   return {
     filter: { allOf },
@@ -81,7 +82,9 @@ export function buildArchiveSearch(
   text: string,
   values: AllowedWorkloads | undefined,
 ): HistorySearch {
-  const withValues = values ? values.filter ?? { allOf: [] } : { anyOf: [] };
+  const withValues = values
+    ? values.getFilter() ?? { allOf: [] }
+    : { anyOf: [] };
   return { ...parseSearch(text), withValues };
 }
 

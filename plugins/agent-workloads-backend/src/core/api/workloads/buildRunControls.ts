@@ -6,7 +6,6 @@ import {
   isFinalPhase,
   type RunControls,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { findLauncherDenial } from '../../domain/pipeline/connected/launchers';
 import {
   getNextAttemptSpec,
   evaluateRunAgain,
@@ -19,7 +18,8 @@ import { diffSpecFields, computeSpecDigest } from '../../domain/workload/spec';
 import { getStopIntent } from '../../domain/workload/stop';
 import { findWriteRefusal } from '../../kube/namespaces/requireNamespace';
 import { getConnection } from '../../kube/namespaces/getConnection';
-import type { WorkloadPermission } from '../permissions/WorkloadPermissions';
+import type { AllowedNamespaces } from '../permissions/NamespacePermissions';
+import { findLaunchRefusal } from './assertLauncher';
 import type { CallerWith } from './CallerResolver';
 import { describeMissingPipeline } from './describeMissingPipeline';
 import type { LiveWorkload } from './LiveWorkloads';
@@ -31,6 +31,13 @@ export const CONTROL_PERMISSIONS = {
   runAgain: agentWorkloadRerunPermission,
   stop: agentWorkloadStopPermission,
   delete: agentWorkloadDeletePermission,
+};
+
+/** The same operations, as a refusal words them. */
+export const CONTROL_VERBS: Record<keyof typeof CONTROL_PERMISSIONS, string> = {
+  runAgain: 'repeat this run',
+  stop: 'stop this run',
+  delete: 'delete this run',
 };
 
 /**
@@ -50,10 +57,10 @@ export function buildRunControls(
     answer: AttemptRequestOutcome,
   ) => {
     if (refusal) return refusal.message;
-    const missing = listRequiredPermissions(action, answer).find(
-      permission => !caller[permission].includes(live.resource),
-    );
-    if (missing) return formatMissingPermission(CONTROL_PERMISSIONS[missing]);
+    const missing = listRequiredPermissions(action, answer)
+      .map(each => caller[each].findRefusal(live.resource, CONTROL_VERBS[each]))
+      .find(Boolean);
+    if (missing) return missing;
     return answer.kind === 'record'
       ? findWriteRefusal(store, namespace, getWorkflowOperation(live, action))
           ?.message
@@ -62,11 +69,11 @@ export function buildRunControls(
   const findStartDenial = (answer: AttemptRequestOutcome) =>
     findDenial('runAgain', answer) ??
     (caller.person &&
-      findLauncherDenial(
-        getConnection(store, namespace),
-        stored.spec.orchestration.workflowTemplateRef,
-        caller.person,
-      )) ??
+      findLaunchRefusal(caller.roles, {
+        cluster: store.name,
+        namespace,
+        template: stored.spec.orchestration.workflowTemplateRef,
+      })) ??
     describeNewOwner(live) ??
     describeMissingPipeline(live);
   const runAgain = findStartDenial(
@@ -101,6 +108,16 @@ export function buildRunControls(
       ...(remove && { delete: remove }),
     },
   };
+}
+
+/** The widest scope around a run that the caller may stop. */
+export function findEmergencyStopScope(
+  { resource, spec }: LiveWorkload,
+  stoppable: AllowedNamespaces,
+): RunControls['emergencyStopScope'] {
+  const template = spec.orchestration.workflowTemplateRef;
+  if (stoppable.includes(resource)) return 'namespace';
+  return stoppable.includes({ ...resource, template }) ? 'pipeline' : undefined;
 }
 
 /** What an action does to the workload's Workflow, if anything. Deleting a launched workload would end its run. */
@@ -145,8 +162,4 @@ export function listRequiredPermissions(
 ): Array<keyof typeof CONTROL_PERMISSIONS> {
   const endsCurrent = answer?.kind === 'record' && answer.endsCurrent;
   return endsCurrent ? [action, 'stop'] : [action];
-}
-
-export function formatMissingPermission({ name }: WorkloadPermission): string {
-  return `You need the permission ${name} for this run`;
 }

@@ -1,9 +1,4 @@
-import {
-  ConflictError,
-  InputError,
-  NotAllowedError,
-  NotFoundError,
-} from '@backstage/errors';
+import { ConflictError, InputError, NotFoundError } from '@backstage/errors';
 import {
   agentWorkloadReadPermission,
   isRequestId,
@@ -39,7 +34,7 @@ import { describeParameterChange, computeNextValues } from './nextValues';
 import {
   CONTROL_PERMISSIONS,
   getWorkflowOperation,
-  formatMissingPermission,
+  CONTROL_VERBS,
   listRequiredPermissions,
 } from './buildRunControls';
 import { toArchivedResource } from './WorkloadSnapshot';
@@ -153,12 +148,7 @@ export async function withdrawWorkload(
     async found => {
       const { resource, stopRequest } = found;
       const isOwn = service !== undefined || resource.requester === by;
-      if (!isOwn && !caller.stop.includes(resource))
-        throw new NotAllowedError(
-          `${formatMissingPermission(
-            CONTROL_PERMISSIONS.stop,
-          )}, and somebody else made the request`,
-        );
+      if (!isOwn) caller.stop.assertAllowed(resource, 'withdraw this request');
       stoppedBy = stopRequest?.by;
       const request = { attempt: 1, strategy: 'Stop' } as const;
       return prepareStop(context, found, { by }, request);
@@ -289,10 +279,14 @@ async function resolveCaller(
   context: CallContext,
   action: ControlOperation,
 ): Promise<ControlCaller> {
-  const caller = await context.callers.resolve(context.credentials, {
-    readable: agentWorkloadReadPermission,
-    ...CONTROL_PERMISSIONS,
-  });
+  const caller = await context.callers.resolve(
+    context.credentials,
+    {
+      readable: agentWorkloadReadPermission,
+      ...CONTROL_PERMISSIONS,
+    },
+    { fresh: true },
+  );
   const { userEntityRef: by } = assertPerson(
     caller,
     'Only users, or services acting for a user, can do this. Change the resource in the cluster instead',
@@ -470,10 +464,7 @@ function assertPermitted(
   answer?: AttemptRequestOutcome,
 ): void {
   for (const action of listRequiredPermissions(caller.action, answer))
-    if (!caller[action].includes(resource))
-      throw new NotAllowedError(
-        formatMissingPermission(CONTROL_PERMISSIONS[action]),
-      );
+    caller[action].assertAllowed(resource, CONTROL_VERBS[action]);
 }
 
 function unchangedResult(message: string): RequestResult {

@@ -14,7 +14,7 @@ import {
 } from '../../domain/workload/repairs/Repair';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import type { CoreServices } from '../../wiring/createCoreServices';
-import { CONTROL_PERMISSIONS } from './buildRunControls';
+import { CONTROL_VERBS } from './buildRunControls';
 import type { CallerWith } from './CallerResolver';
 import {
   findActiveWorkload,
@@ -112,11 +112,10 @@ export function toRerunRequest(
   { person, runAgain }: CallerWith<'runAgain'>,
   resource: OutsideRun['resource'],
 ): RepairRequest {
-  const isPermitted = runAgain.includes(resource);
   return {
     ...place,
     person,
-    ...(!isPermitted && { missingPermission: CONTROL_PERMISSIONS.runAgain }),
+    permissionRefusal: runAgain.findRefusal(resource, CONTROL_VERBS.runAgain),
   };
 }
 

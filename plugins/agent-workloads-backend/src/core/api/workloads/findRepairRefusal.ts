@@ -27,8 +27,8 @@ export interface RepairRequest {
   store: ClusterStore;
   connection: Connection;
   person?: Person;
-  /** The Backstage permission that the operation needs, if the caller lacks it. */
-  missingPermission?: { name: string };
+  /** Why the caller lacks the permission that the operation needs. */
+  permissionRefusal?: string;
 }
 
 /** Why the caller may repair nothing here. */
@@ -36,18 +36,15 @@ export function findOperatorDenial({
   store,
   connection: { namespace, operators = [] },
   person,
-  missingPermission,
+  permissionRefusal,
 }: RepairRequest): Error | undefined {
-  if (missingPermission)
-    return new NotAllowedError(
-      `You need the permission ${missingPermission.name}`,
-    );
   if (!person || !includesLauncher(operators, person))
     return new NotAllowedError(
       `Only the operators of ${namespace} can do this: ${formatLaunchers(
         operators,
       )}`,
     );
+  if (permissionRefusal) return new NotAllowedError(permissionRefusal);
   return findWriteRefusal(store, namespace, 'launch');
 }
 

@@ -15,7 +15,7 @@ export async function findUsualDuration(
   const pipeline = spec.orchestration.workflowTemplateRef.name;
   const runs = await history.listCompletionTimes(
     { cluster, namespace, pipeline },
-    { limit: LAST_RUNS, exceptUid: uid, filter: readable.filter },
+    { limit: LAST_RUNS, exceptUid: uid, filter: readable.getFilter(resource) },
   );
   const durations = runs
     .map(run => Date.parse(run.finishedAt) - Date.parse(run.startedAt))

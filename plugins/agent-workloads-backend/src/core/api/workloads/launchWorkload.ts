@@ -34,6 +34,8 @@ import { listQuorumApprovers } from '../../domain/gate/requirements';
 interface Launch extends PreparedLaunch {
   id: string;
   person?: Person;
+  /** The subject of a service that calls with its own token. */
+  service?: string;
   /** The caller chose the name, and may rely on a conflict to launch only once. */
   needsUnusedName: boolean;
 }
@@ -116,9 +118,12 @@ async function prepare(
   request: WorkloadLaunch,
   key: string = randomUUID(),
 ): Promise<Launch> {
-  const { callers, clusters, credentials } = context;
+  const { auth, callers, clusters, credentials } = context;
   const { cluster, namespace, pipeline } = request;
-  const person = await callers.resolvePerson(credentials);
+  const person = await callers.resolvePerson(credentials, true);
+  const service = auth.isPrincipal(credentials, 'service')
+    ? credentials.principal.subject
+    : undefined;
   const store = clusters.get(cluster);
   const connection = store && getConnection(store, namespace);
   // If the template has launchers, the check of those decides about a service.
@@ -126,14 +131,18 @@ async function prepare(
     throw new NotAllowedError(
       "Only users, or services acting for a user, can launch runs here. Apply the resource to the cluster instead. In a connected namespace, an administrator can also list the service in the template's launchers",
     );
-  const by =
-    person?.userEntityRef ??
-    `service ${callers.toServiceLauncher(credentials).service}`;
+  const by = person?.userEntityRef ?? `service ${service ?? ''}`;
   const id = computeLaunchId({ by, cluster, namespace, key });
   const name = request.name || generateWorkloadName(pipeline.name, id);
   const named = { ...request, name };
   const launch = await prepareLaunch(context, named, person, credentials);
-  return { ...launch, id, person, needsUnusedName: Boolean(request.name) };
+  return {
+    ...launch,
+    id,
+    person,
+    service,
+    needsUnusedName: Boolean(request.name),
+  };
 }
 
 /** Looks for the workload first, because the API server would accept the name of a removed one. */
@@ -254,12 +263,21 @@ async function tryDryRun(
 
 function createLaunched(
   services: CoreServices,
-  { id, store, by, authors, sentSpec, workload: { metadata, spec } }: Launch,
+  {
+    id,
+    store,
+    by,
+    service,
+    authors,
+    sentSpec,
+    workload: { metadata, spec },
+  }: Launch,
   { dryRun }: { dryRun: boolean },
 ): Promise<AgentWorkload> {
   const annotations = {
     [ANNOTATIONS.launchId]: id,
     [ANNOTATIONS.launchDigest]: computeDigest(sentSpec),
+    ...(service && { [ANNOTATIONS.requestingService]: service }),
     ...(authors.length > 0 && { [ANNOTATIONS.authors]: authors.join(',') }),
   };
   const workload = { metadata: { ...metadata, annotations }, spec };

@@ -54,7 +54,9 @@ export async function listPipelineActivity(
     items: items.filter(
       ({ active, lastRuns }) => active.length + lastRuns.length > 0,
     ),
-    restricted: caller.readable.filter !== undefined,
+    restricted:
+      caller.readable.getPolicyFilter() !== undefined ||
+      scopes.some(scope => !caller.readable.includes({ ...scope, name: '' })),
     incomplete: filterConnectedGaps(
       context.clusters,
       findWorkloadGaps(context.clusters, visible),

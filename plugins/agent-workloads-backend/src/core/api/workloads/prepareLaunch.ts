@@ -60,7 +60,8 @@ export async function prepareLaunch(
   await namespacePermissions.assertAllowed(
     credentials,
     agentWorkloadCreatePermission,
-    [request],
+    [{ ...request, template: request.pipeline }],
+    `launch ${request.pipeline.name}`,
   );
   const by = person?.userEntityRef;
   const connection = getConnection(store, request.namespace);

@@ -6,6 +6,7 @@ import {
   InMemoryClusterStore,
   TEST_SEALER,
 } from '../../../testUtils';
+import { allowing, anAdministrator } from '../../../testUtils/anAdministrator';
 import { queryLiveWorkloads } from './queryLiveWorkloads';
 import { LiveWorkloads } from './LiveWorkloads';
 import { anArchive } from '../../../testUtils/openTestDatabase';
@@ -42,12 +43,17 @@ function waiting(count: number) {
 }
 
 function aViewer(now = NOW) {
-  const all = { includes: jest.fn(() => true), filter: undefined };
+  const all = allowing(jest.fn(() => true));
   const person = {
     userEntityRef: 'user:default/grace',
     ownershipEntityRefs: ['group:default/risk'],
   };
-  const caller = { person, readable: all, decidable: all };
+  const caller = {
+    person,
+    roles: anAdministrator(person),
+    readable: all,
+    decidable: all,
+  };
   return { caller, now, getTitle: () => undefined };
 }
 
@@ -138,10 +144,7 @@ it("folds a CronWorkflow's runs by namespace, without those at a gate and those 
   put('d-at-gate', 'Suspended');
   put('e-elsewhere', 'Failed', 'other');
   const viewer = aViewer();
-  const readable = {
-    includes: ({ owner }: { owner?: string }) => owner === 'group:default/shop',
-    filter: undefined,
-  };
+  const readable = allowing(({ owner }) => owner === 'group:default/shop');
   const { items, total, cronRuns } = queryLiveWorkloads(
     liveWorkloads.list,
     { groupCronWorkflows: true },

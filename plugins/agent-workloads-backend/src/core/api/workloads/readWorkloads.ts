@@ -1,6 +1,8 @@
 import { NotFoundError } from '@backstage/errors';
 import {
+  agentWorkloadEmergencyStopPermission,
   agentWorkloadReadPermission,
+  isRequestId,
   LABELS,
   type AttemptView,
   type ListWorkloadsQuery,
@@ -18,7 +20,7 @@ import type {
   ArchivedRunScope,
 } from '../../storage/history/History';
 import { isAllowedIn } from '../permissions/NamespacePermissions';
-import type { WorkloadRef } from '../permissions/resource';
+import { toResourceView, type WorkloadRef } from '../permissions/resource';
 import {
   createWorkloadNotFoundError,
   type AllowedWorkloads,
@@ -47,7 +49,11 @@ import type { LaunchedWorkload } from './launchWorkload';
 import { listRowValues } from './listRowValues';
 import { oneDayBefore, queryLiveWorkloads } from './queryLiveWorkloads';
 import type { LiveWorkload, LiveWorkloads } from './LiveWorkloads';
-import { CONTROL_PERMISSIONS, buildRunControls } from './buildRunControls';
+import {
+  CONTROL_PERMISSIONS,
+  buildRunControls,
+  findEmergencyStopScope,
+} from './buildRunControls';
 import { toArchivedResource, type WorkloadSnapshot } from './WorkloadSnapshot';
 import {
   toWorkloadDetail,
@@ -196,7 +202,12 @@ export async function getWorkload(
 ): Promise<WorkloadDetail> {
   const { audience, callers, history, liveWorkloads } = context;
   const asked = { ...VALUE_PERMISSIONS, ...CONTROL_PERMISSIONS };
-  const caller = await callers.resolve(context.credentials, asked);
+  const [caller, { stoppable }] = await Promise.all([
+    callers.resolve(context.credentials, asked),
+    context.namespacePermissions.authorize(context.credentials, {
+      stoppable: agentWorkloadEmergencyStopPermission,
+    }),
+  ]);
   audience.add(caller);
   const found = await findWorkload(context, ref, caller);
   const newest =
@@ -240,6 +251,7 @@ export async function getWorkload(
     ...(found.kind === 'live' && {
       controls: {
         ...buildRunControls(found.live, caller, currentRecord?.spec),
+        emergencyStopScope: findEmergencyStopScope(found.live, stoppable),
         ...(await showParameterChanges(
           context,
           found.live,
@@ -306,14 +318,13 @@ async function withApproverProblems(
 /** Describes a workload right after its launch, when the caches may not have it yet. */
 export async function describeLaunched(
   context: CallContext,
-  { store, workload, person, warnings = [], isRemoved }: LaunchedWorkload,
+  { store, workload, warnings = [], isRemoved }: LaunchedWorkload,
 ): Promise<WorkloadDetail> {
   const { callers, liveWorkloads } = context;
-  const caller = await callers.resolve(
-    context.credentials,
-    { ...VALUE_PERMISSIONS, runAgain: CONTROL_PERMISSIONS.runAgain },
-    { person },
-  );
+  const caller = await callers.resolve(context.credentials, {
+    ...VALUE_PERMISSIONS,
+    runAgain: CONTROL_PERMISSIONS.runAgain,
+  });
   const record =
     isRemoved &&
     (await context.history.findByName({
@@ -407,23 +418,29 @@ async function findWorkload(
   { readable }: { readable: AllowedWorkloads },
 ): Promise<WorkloadLookup> {
   const live = await context.liveWorkloads.read(ref);
-  if (live) {
-    if (!readable.includes(live.resource)) {
-      throw createWorkloadNotFoundError(ref);
-    }
-    return { kind: 'live', live };
-  }
-  const record = await context.history.findByName(ref);
-  if (!record) {
-    const { namespacePermissions, credentials } = context;
-    // Only callers who may see the namespace learn that the backend can't read it.
-    if (isAllowedIn(await namespacePermissions.getVisible(credentials), ref))
-      context.liveWorkloads.assertMissing(ref);
-  }
-  if (!record || !readable.includes(toArchivedResource(record))) {
-    throw createWorkloadNotFoundError(ref);
-  }
-  return { kind: 'archived', record };
+  if (live && readable.includes(live.resource)) return { kind: 'live', live };
+  const record = live ? undefined : await context.history.findByName(ref);
+  if (record && readable.includes(toArchivedResource(record)))
+    return { kind: 'archived', record };
+  const visible = await context.namespacePermissions.getVisible(
+    context.credentials,
+  );
+  // Only callers who may see the namespace learn its owner, or that the backend can't read it.
+  if (!isAllowedIn(visible, ref)) throw createWorkloadNotFoundError(ref);
+  if (live || record) visible.assertDecided?.(ref);
+  else context.liveWorkloads.assertMissing(ref);
+  // It must not depend on whether the run exists.
+  const { roles } = visible;
+  const holders = roles.listRunHolders(agentWorkloadReadPermission, {
+    cluster: ref.cluster,
+    namespace: ref.namespace,
+    name: ref.name,
+    ...(isRequestId(ref.name) && { privateKind: 'request' }),
+  });
+  throw createWorkloadNotFoundError(
+    ref,
+    roles.isAmong(holders) ? undefined : roles.describe(holders),
+  );
 }
 
 export function buildViewContext(
@@ -468,7 +485,10 @@ function listLiveScopes(
       ({ source }) => source.spec.orchestration.workflowTemplateRef.name,
     );
     const { resource } = first.source;
-    return [...new Set(pipelines)].map(pipeline => ({ ...resource, pipeline }));
+    return [...new Set(pipelines)].map(pipeline => ({
+      ...toResourceView(resource),
+      pipeline,
+    }));
   });
 }
 

@@ -68,7 +68,7 @@ export interface NextRun {
   by: string | undefined;
   /** What it inherits from the workload's earlier attempts. */
   lineage?: Lineage;
-  /** Of the caller, who must be among the template's launchers, and able to read the run's target. Absent at a scheduled time. */
+  /** Of the caller, who must be allowed to launch the template, and able to read the run's target. Absent at a scheduled time. */
   credentials?: BackstageCredentials;
 }
 
@@ -87,7 +87,12 @@ export async function validateRunStart(
   const { namespace } = metadata;
   const connection = getConnection(store, namespace);
   const ref = spec.orchestration.workflowTemplateRef;
-  if (credentials) await assertLauncher(options, credentials, connection, ref);
+  if (credentials)
+    await assertLauncher(options, credentials, {
+      cluster: store.name,
+      namespace,
+      template: ref,
+    });
   // A schedule from kubectl has no author, and is bound only by RBAC.
   else if (by) await assertAuthorIsLauncher(options, by, connection, ref);
   const readProblem = describeUnreadableTemplates(store, namespace, ref);

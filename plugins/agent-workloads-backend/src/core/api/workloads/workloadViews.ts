@@ -23,6 +23,7 @@ import {
 } from '../masking/disclosure';
 import { redactGate, redactGateName } from '../masking/redactViews';
 import type { Disclosure } from '../../domain/run/masking/redactText';
+import { toResourceView } from '../permissions/resource';
 import { getViewerPermissions } from '../gates/viewer';
 import type { PipelineTitleLookup } from './collectFilterValues';
 import { showRunWait, type WorkflowLookup } from './showRunWait';
@@ -65,7 +66,7 @@ export function toWorkloadSummary(
   const redact = (text: string | undefined) =>
     text && redactMessage(text, disclosure);
   return withoutUndefined({
-    ...resource,
+    ...toResourceView(resource),
     uid: snapshot.uid,
     target: snapshot.target?.(),
     batch: snapshot.batch,

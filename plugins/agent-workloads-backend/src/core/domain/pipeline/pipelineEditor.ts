@@ -13,8 +13,18 @@ export interface PipelineEditor {
   fieldManager: string;
   /** Whether they may change the gates and floors of pipelines in a namespace. */
   mayGovern(namespace: string): boolean;
+  /** Who may, if they don't. */
+  getGovernors?(namespace: string): string;
   /** Whether they are the pipeline's owner, or a member of it. */
   isOwner?(pipeline: ManagedPipeline): boolean;
+}
+
+/** Whom to ask for a change that only a governor may make. */
+export function describeGovernors(
+  editor: PipelineEditor,
+  namespace: string,
+): string {
+  return editor.getGovernors?.(namespace) ?? 'administrators';
 }
 
 /** Whether the user applied the pipeline, or nobody did. A handover ends that. */

@@ -5,7 +5,14 @@ import type {
 
 export type StoredStop = Pick<
   EmergencyStop,
-  'id' | 'scope' | 'reason' | 'by' | 'at' | 'releasedBy' | 'releasedAt'
+  | 'id'
+  | 'scope'
+  | 'reason'
+  | 'by'
+  | 'at'
+  | 'owner'
+  | 'releasedBy'
+  | 'releasedAt'
 >;
 
 export interface StopTarget {

@@ -5,6 +5,15 @@ import { getAttemptBeginning } from '../../domain/workload/getAttemptBeginning';
 import { listSearchTexts } from '../../domain/workload/listSearchTexts';
 import { computeStanding } from '../../domain/workload/standing';
 import { toSearchValues } from '../../domain/workload/toSearchValues';
+import {
+  getPrivateKind,
+  type PrivateKind,
+} from '../../domain/workload/runReaders';
+import {
+  listRecordReaders,
+  parseReadersColumn,
+  toReadersColumn,
+} from './readersColumn';
 import type { AttemptRecord } from './records';
 import { toStorable } from './storable';
 
@@ -22,6 +31,9 @@ export interface AttemptRow {
   name: string;
   owner: string | null;
   requester: string | null;
+  /** The same in all attempts of a workload. See `readersColumn.ts`. */
+  readers: string | null;
+  private_kind: PrivateKind | null;
   target: string | null;
   kubernetes_id: string | null;
   batch: string | null;
@@ -90,6 +102,8 @@ export function toAttemptRow(
     // Entity refs ignore case. Filters use lower case.
     owner: record.owner?.toLowerCase() ?? null,
     requester: record.requester?.toLowerCase() ?? null,
+    readers: toReadersColumn(listRecordReaders(record)),
+    private_kind: getPrivateKind(getArchivedKind(record), record.spec) ?? null,
     target: record.target ?? null,
     kubernetes_id: record.kubernetesId ?? null,
     batch: record.batch || null,
@@ -123,7 +137,14 @@ export function toAttemptRow(
 }
 
 export function parseAttemptRow(
-  row: Pick<AttemptRow, 'record'>,
+  row: Pick<AttemptRow, 'record'> & Partial<Pick<AttemptRow, 'readers'>>,
 ): AttemptRecord {
-  return JSON.parse(row.record);
+  const record: AttemptRecord = JSON.parse(row.record);
+  const own = listRecordReaders(record);
+  const others = parseReadersColumn(row.readers).filter(
+    reader => !own.includes(reader),
+  );
+  return others.length > 0
+    ? { ...record, readers: [...(record.readers ?? []), ...others] }
+    : record;
 }

@@ -1,6 +1,7 @@
 import { toSearchText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
 import { BEGAN } from './attemptRow';
+import { whereHasReader } from './readersColumn';
 import type { HistoryColumn, HistoryFilter, HistorySearch } from './records';
 import { toExternalNamePattern } from '../../domain/workload/externalRun';
 import { MIN_EPOCH_MINUTE } from '../../domain/workload/launch/scheduledNames';
@@ -20,6 +21,8 @@ const SQL_COLUMNS: Record<HistoryColumn, string> = {
   state: 'phase',
   shown: 'coalesce(standing, phase)',
 };
+
+const MAX_BINDINGS_PER_LIST = 10;
 
 /** Adds a filter to a query. Passes values only as bindings. */
 export function applyFilter(
@@ -44,6 +47,9 @@ export function applyFilter(
       // A row without a value is in no list, so it matches every negated list.
       group.whereRaw('1 = 1').whereNot(inner => applyFilter(inner, filter.not)),
     );
+  else if ('readers' in filter) whereHasReader(query, filter.readers);
+  else if ('privateKind' in filter)
+    query.whereRaw("coalesce(private_kind, '') = ?", [filter.privateKind]);
   else if ('createdSince' in filter)
     query.where('created_at', '>=', filter.createdSince);
   else if ('createdUntil' in filter)
@@ -144,14 +150,25 @@ function whereOneOf(
   values: readonly string[],
 ): void {
   const sql = SQL_COLUMNS[column];
-  const list = values.map(() => '?').join(', ');
+  const [isOneOf, bindings] = toMembershipTest(query, values);
   if (values.length === 0) whereFalse(query);
   // No condition may be null, because it can be negated. The index of owners has this expression.
   else if (column === 'owner' || values.includes(''))
-    query.whereRaw(`coalesce(${sql}, '') in (${list})`, [...values]);
+    query.whereRaw(`coalesce(${sql}, '') ${isOneOf}`, bindings);
   // Here, `coalesce` would hide the column's index and statistics.
-  else
-    query.whereRaw(`(${sql} is not null and ${sql} in (${list}))`, [...values]);
+  else query.whereRaw(`(${sql} is not null and ${sql} ${isOneOf})`, bindings);
+}
+
+/** Databases limit the bindings of a statement, and a pattern can connect thousands of namespaces. So a long list is one binding. */
+function toMembershipTest(
+  { client }: Knex.QueryBuilder,
+  values: readonly string[],
+): [sql: string, bindings: Knex.RawBinding[]] {
+  if (values.length <= MAX_BINDINGS_PER_LIST)
+    return [`in (${values.map(() => '?').join(', ')})`, [...values]];
+  return client.dialect === 'postgresql'
+    ? ['= any(?)', [[...values]]]
+    : ['in (select value from json_each(?))', [JSON.stringify(values)]];
 }
 
 function whereContainsText(query: Knex.QueryBuilder, text: string): void {

@@ -34,6 +34,8 @@ export interface AttemptRecord extends AttemptKey {
   requester?: string;
   /** Who chose what the attempt runs, and so can't approve it either. Absent if there are none, and in old rows. */
   authors?: string[];
+  /** Who may read the run besides the approvers in `status`: the service that requested it, and those asked in other attempts. */
+  readers?: string[];
   /** What the attempt inherited from earlier ones. Absent for the first, and in old rows. */
   lineage?: Lineage;
   /** Ref of the catalog entity that the attempt worked on. */
@@ -134,6 +136,10 @@ export type HistoryFilter =
   | { beganSince: string }
   | { beganUntil: string }
   | { finishedSince: string }
+  /** Runs whose gates have asked one of these users or groups, or that a `service:SUBJECT` among them requested. */
+  | { readers: readonly string[] }
+  /** Runs of an environment, or approval requests. Runs of a connected namespace are neither. */
+  | { privateKind: 'environment' | 'request' }
   | { allOf: readonly HistoryFilter[] }
   | { anyOf: readonly HistoryFilter[] }
   | { not: HistoryFilter };

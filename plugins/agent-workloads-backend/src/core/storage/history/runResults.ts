@@ -62,7 +62,7 @@ export async function listCompletionTimes(
   // The limit comes before the filters, so that a pipeline that always fails costs no more.
   const last = db(TABLE)
     .select('cluster', 'namespace', 'pipeline', 'name', 'owner', 'requester')
-    .select('target', 'phase', 'standing', 'attempt')
+    .select('target', 'phase', 'standing', 'attempt', 'readers', 'private_kind')
     .select('created_at', 'started_at', 'finished_at')
     .where({ ...scope, newest: true })
     .whereNot({ workload_uid: options.exceptUid })

@@ -1,8 +1,6 @@
 import { NotAllowedError } from '@backstage/errors';
-import {
-  agentWorkloadPipelineGovernPermission,
-  ENVIRONMENT_CONFIGMAP,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { ENVIRONMENT_CONFIGMAP } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { describeGovernors } from '../../../core/domain/pipeline/pipelineEditor';
 import {
   findAddedSecret,
   type TemplateManifest,
@@ -53,6 +51,9 @@ export async function assertSecretsStayGated(
   });
   if (added)
     throw new NotAllowedError(
-      `${added}. Correct that, or ask somebody with the permission ${agentWorkloadPipelineGovernPermission.name} in ${namespace} to apply this change`,
+      `${added}. Correct that, or ask ${describeGovernors(
+        author,
+        namespace,
+      )} to apply this change`,
     );
 }

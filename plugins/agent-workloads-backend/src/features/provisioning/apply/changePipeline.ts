@@ -1,6 +1,5 @@
 import { NotAllowedError } from '@backstage/errors';
 import {
-  agentWorkloadPipelineGovernPermission,
   ANNOTATIONS,
   LABELS,
   PHRASES,
@@ -16,6 +15,7 @@ import {
   isHandover,
 } from '../../../core/domain/pipeline/handover';
 import {
+  describeGovernors,
   isOnlyAuthor,
   isPipelineAuthor,
   listEditableManagers,
@@ -30,14 +30,12 @@ import {
 } from './assertSecretsStayGated';
 import {
   assertGovernanceChangeAllowed,
-  formatGovernPermissionHint,
+  formatGovernHint,
 } from './governancePermissions';
 import type { FieldConflict } from './kubeFailures';
 import { mayOverwriteEdit } from './manualEdits';
 import { containsOnlyPipelines, type Manifest } from './manifests';
 import { classifyWrite, type WriteResult } from './outcomes';
-
-const GOVERN = agentWorkloadPipelineGovernPermission.name;
 
 /**
  * Changes an existing pipeline under its author's field manager. Under a second manager, server-side apply would keep
@@ -96,7 +94,7 @@ export async function changePipeline(
     : listReservedChanges(before, after).join(', ');
   if (reserved && !isOnlyAuthor(before, author))
     throw new NotAllowedError(
-      `This changes ${reserved}. ${formatGovernPermissionHint(namespace)}`,
+      `This changes ${reserved}. ${formatGovernHint(author, namespace)}`,
     );
   await assertSecretsStayGated(sources, item, after, plan);
 
@@ -111,7 +109,12 @@ export async function changePipeline(
   return reserved
     ? {
         ...result,
-        message: `${PHRASES.warning}This changes ${reserved}, which only its author can do without the permission ${GOVERN}`,
+        message: `${
+          PHRASES.warning
+        }This changes ${reserved}, which only its author or ${describeGovernors(
+          author,
+          namespace,
+        )} can do`,
       }
     : result;
 }
@@ -137,7 +140,10 @@ function findRefusal(
     const only = isHandedOver(pipeline)
       ? 'Since it was handed over, only'
       : 'Only its author,';
-    return `${only} members of its owner and users with the permission ${GOVERN} can change this pipeline. Ask one of them, or use another name`;
+    return `${only} members of its owner and ${describeGovernors(
+      author,
+      pipeline.metadata.namespace,
+    )} can change this pipeline. Ask one of them, or use another name`;
   }
   // The API server protects only the fields that the tool has set. An added one, such as podSpecPatch, would skip its review.
   const tool = findPipelineManager(pipeline);

@@ -1,9 +1,9 @@
 import { NotAllowedError } from '@backstage/errors';
 import {
-  agentWorkloadPipelineGovernPermission,
   ANNOTATIONS,
   ENVIRONMENT_CONFIGMAP,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { describeGovernors } from '../../../core/domain/pipeline/pipelineEditor';
 import { loosensBudget } from '../../../core/domain/pipeline/budget';
 import type {
   ClusterObjects,
@@ -29,7 +29,8 @@ export function assertGovernanceChangeAllowed(
     : listGovernanceChanges(before, after);
   if (changed.length > 0)
     throw new NotAllowedError(
-      `This changes ${changed.join(', ')}. ${formatGovernPermissionHint(
+      `This changes ${changed.join(', ')}. ${formatGovernHint(
+        author,
         namespace,
       )}`,
     );
@@ -43,7 +44,7 @@ export function assertRemovable(
   const { namespace } = object.metadata;
   if (containsOnlyPipelines([object]) && !author.mayGovern(namespace))
     throw new NotAllowedError(
-      `This removes a pipeline. ${formatGovernPermissionHint(namespace)}`,
+      `This removes a pipeline. ${formatGovernHint(author, namespace)}`,
     );
   assertBudgetKept(object, undefined, author);
 }
@@ -59,7 +60,7 @@ function assertBudgetKept(
     "This raises or removes the pipeline's budget, or changes who approves more";
   if (!author.mayGovern(namespace))
     throw new NotAllowedError(
-      `${what}. ${formatGovernPermissionHint(namespace)}`,
+      `${what}. ${formatGovernHint(author, namespace)}`,
     );
   if (author.isDelegated)
     throw new NotAllowedError(
@@ -71,6 +72,7 @@ function assertBudgetKept(
 export async function assertPipelinesUnrestricted(
   objects: ClusterObjects,
   namespace: string,
+  governors: string,
 ): Promise<void> {
   const environment = await kubeCallOrThrow(() =>
     objects.read(KINDS.configMaps, { namespace, name: ENVIRONMENT_CONFIGMAP }),
@@ -78,10 +80,16 @@ export async function assertPipelinesUnrestricted(
   const { annotations = {} } = environment?.metadata ?? {};
   if (annotations[ANNOTATIONS.restrictPipelines] === 'true')
     throw new NotAllowedError(
-      `Pipelines can read all Secrets of ${namespace}, so creating or changing one there requires the permission ${agentWorkloadPipelineGovernPermission.name}. Choose another environment, or ask its owner`,
+      `Pipelines can read all Secrets of ${namespace}, so only ${governors} can create or change one there. Ask them, or choose another environment`,
     );
 }
 
-export function formatGovernPermissionHint(namespace: string): string {
-  return `You need the permission ${agentWorkloadPipelineGovernPermission.name} in ${namespace} for that. Ask somebody who has this permission, or create a pipeline with another name`;
+export function formatGovernHint(
+  author: ManifestAuthor,
+  namespace: string,
+): string {
+  return `Only ${describeGovernors(
+    author,
+    namespace,
+  )} can do that in ${namespace}. Ask them, or create a pipeline with another name`;
 }

@@ -22,6 +22,7 @@ import {
   type NamespacePermission,
 } from '../../../core/api/permissions/NamespacePermissions';
 import type { NamespaceRef } from '../../../core/api/permissions/namespaceResource';
+import type { NamespaceScope } from '../../../core/api/permissions/roles/Roles';
 import { hasClaim } from '../../../core/api/workloads/hasClaim';
 import { isRecord } from '../../../core/domain/isRecord';
 import { getClusterOrThrow } from '../../../core/kube/Clusters';
@@ -94,7 +95,8 @@ export async function readManifestStatus(
   await context.namespacePermissions.assertAllowed(
     context.credentials,
     permission,
-    listTargetNamespaces(cluster, targets),
+    listTargetScopes(cluster, targets),
+    describeOperation(permission),
   );
   return getProvisioning(context, cluster, targets).provisioner.status(objects);
 }
@@ -120,12 +122,17 @@ async function authorizeAuthor(
   const { pipelines, governed, platform } = access;
   const allowed =
     permission === agentWorkloadPipelineApplyPermission ? pipelines : platform;
-  assertNamespacesAllowed(namespaces, allowed, permission);
+  assertNamespacesAllowed(
+    listTargetScopes(cluster, targets),
+    allowed,
+    describeOperation(permission),
+  );
   for (const ref of namespaces)
     if (!governed.includes(ref) && !platform.includes(ref))
       await assertPipelinesUnrestricted(
         getProvisioning(context, cluster, [ref]).objects,
         ref.namespace,
+        governed.describeHolders(ref),
       );
   const claim = context.approvalsConfig.requiredClaim;
   return {
@@ -165,6 +172,24 @@ function getRequiredPermission(
     targets.every(({ name }) => name !== TRIAL_TEMPLATE)
     ? agentWorkloadPipelineApplyPermission
     : agentWorkloadManifestApplyPermission;
+}
+
+function describeOperation(permission: NamespacePermission): string {
+  return permission === agentWorkloadPipelineApplyPermission
+    ? 'add or change this pipeline'
+    : 'create or change an environment';
+}
+
+/** The owner of a pipeline may change it in an environment of another team. */
+function listTargetScopes(
+  cluster: string,
+  targets: readonly ManifestTarget[],
+): NamespaceScope[] {
+  return targets.map(({ namespace, name }) => ({
+    cluster,
+    namespace,
+    template: { name: String(name) },
+  }));
 }
 
 function listTargetNamespaces(

@@ -171,14 +171,13 @@ export async function planArgoNamespace(
   const { allowed } = await namespacePermissions.authorize(credentials, {
     allowed: agentWorkloadManifestApplyPermission,
   });
+  const refusal = allowed.findRefusal(ref, 'apply an Argo namespace');
   // A broken provisioner must not keep anybody from opening a pull request.
-  const creator = allowed.includes(ref)
-    ? await findCreator(context, cluster).catch((error: Error) => ({
+  const creator = refusal
+    ? { problem: refusal }
+    : await findCreator(context, cluster).catch((error: Error) => ({
         problem: error.message,
-      }))
-    : {
-        problem: `Applying needs the permission ${agentWorkloadManifestApplyPermission.name}, which you don't have`,
-      };
+      }));
   return {
     ...buildArgoNamespace(values),
     unfinished,
@@ -213,6 +212,7 @@ export async function createArgoNamespace(
     context.credentials,
     agentWorkloadManifestApplyPermission,
     [{ cluster, namespace }],
+    'apply an Argo namespace',
   );
   const values = completeValues(context, store, request);
   const { owner } = values;

@@ -195,6 +195,7 @@ function buildFormAnswers(
     title: values.title,
     description: values.description,
     owner: values.owner,
+    launchers: values.launchers,
     system: values.system,
     readerGroup: values.readerGroup,
     pipeline: values.pipeline,

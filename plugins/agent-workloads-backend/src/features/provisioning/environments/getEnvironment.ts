@@ -12,7 +12,10 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { NotFoundError } from '@backstage/errors';
 import { checkOwnersAndApprovers } from '../../../core/api/inventory/checkOwnersAndApprovers';
-import { toEnvironmentView } from '../../../core/api/inventory/Environments';
+import {
+  describeLaunchAccess,
+  toEnvironmentView,
+} from '../../../core/api/inventory/Environments';
 import { isAllowedIn } from '../../../core/api/permissions/NamespacePermissions';
 import type { NamespaceRef } from '../../../core/api/permissions/namespaceResource';
 import { computeStanding } from '../../../core/domain/workload/standing';
@@ -147,7 +150,15 @@ export async function getEnvironment(
   return {
     ...toEnvironmentView(store, configMap),
     ...findOutdated(current, store, configMap, { withValues: mayChange }),
-    mayLaunch: allowed.launchable.includes(ref),
+    ...describeLaunchAccess(allowed.launchable, ref),
+    changeRefusal: allowed.changeable.findRefusal(
+      ref,
+      'change this environment',
+    ),
+    removeRefusal: allowed.removable.findRefusal(
+      ref,
+      'remove this environment',
+    ),
     version: getVersion(reasons),
     limits: readQuotaLimits(find(objects, 'ResourceQuota', 'agent-workloads')),
     ...((mayChange || allowed.removable.includes(ref)) && {

@@ -27,6 +27,7 @@ export async function removeEnvironment(
     credentials,
     agentWorkloadEnvironmentDeletePermission,
     [ref],
+    'remove the environment',
   );
   const { objects, remover, lastManifests } = getProvisioning(
     context,
@@ -69,6 +70,7 @@ export async function prepareEnvironment(
     credentials,
     agentWorkloadManifestApplyPermission,
     [ref],
+    'change the environment',
   );
   const { objects } = getProvisioning(context, ref.cluster, [ref]);
   return kubeCallOrThrow(() => runPrepareJob(objects, ref.namespace));

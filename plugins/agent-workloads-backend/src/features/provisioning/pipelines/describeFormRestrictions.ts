@@ -2,6 +2,7 @@ import type { TemplateForm } from '@agent-workloads/backstage-plugin-agent-workl
 import { readBudget } from '../../../core/domain/pipeline/budget';
 import { findPipelineManager } from '../../../core/domain/pipeline/findPipelineManager';
 import {
+  describeGovernors,
   isOnlyAuthor,
   mayEditPipeline,
   type PipelineEditor,
@@ -12,14 +13,19 @@ import type { KubeObject } from '../../../core/kube/ClusterObjects';
 export function describeFormRestrictions(
   pipeline: Pick<KubeObject, 'metadata'>,
   editor: PipelineEditor,
-): Pick<TemplateForm, 'locked' | 'lockedFields' | 'cappedFields'> {
+): Pick<TemplateForm, 'locked' | 'lockedFields' | 'cappedFields' | 'refusal'> {
   // For a GitOps tool, the form only writes a manifest.
   if (
     findPipelineManager(pipeline) ||
     editor.mayGovern(pipeline.metadata.namespace)
   )
     return {};
-  if (!mayEditPipeline(pipeline, editor)) return { locked: true };
+  const governors = describeGovernors(editor, pipeline.metadata.namespace);
+  if (!mayEditPipeline(pipeline, editor))
+    return {
+      locked: true,
+      refusal: `Only members of its owner and ${governors} can change this pipeline`,
+    };
   const { budget } = readBudget(pipeline);
   const mayChangeOwner =
     isOnlyAuthor(pipeline, editor) && budget.monthUsd === undefined;
@@ -31,5 +37,6 @@ export function describeFormRestrictions(
       ...(mayChangeOwner ? [] : ['owner']),
     ],
     cappedFields: Object.keys(budget),
+    refusal: `Only ${governors} can change who approves, or raise the budget`,
   };
 }

@@ -1,6 +1,5 @@
 import { NotFoundError } from '@backstage/errors';
 import type { Router } from 'express';
-import { agentWorkloadPipelineApplyPermission } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   authorizePipelineEditor,
   toPipelineEditor,
@@ -32,9 +31,12 @@ export function addPipelineFormRoutes(
     readAsUser(async (req, { credentials }) => {
       const ref = parseObjectRefParams(req);
       const store = getClusterOrThrow(services.clusters, ref.cluster);
-      const applying = agentWorkloadPipelineApplyPermission;
       const access = await authorizePipelineEditor(services, credentials);
-      assertNamespacesAllowed([ref], access.pipelines, applying);
+      assertNamespacesAllowed(
+        [{ ...ref, template: ref }],
+        access.pipelines,
+        `change ${ref.name}`,
+      );
       assertNotConnected(store, ref.namespace);
       // The cache may not have the last change.
       const template = await store.readTemplate(ref);

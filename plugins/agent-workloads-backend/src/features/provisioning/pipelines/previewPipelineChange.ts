@@ -42,7 +42,8 @@ export async function previewPipelineChange(
   await context.namespacePermissions.assertAllowed(
     context.credentials,
     agentWorkloadPipelineApplyPermission,
-    [ref],
+    [{ ...ref, template: ref }],
+    `change ${ref.name}`,
   );
   assertNotConnected(store, ref.namespace);
   const before = await store.readTemplate(ref);

@@ -95,6 +95,7 @@ async function authorizeRemoval(
     credentials,
     agentWorkloadPipelineGovernPermission,
     [ref],
+    'remove pipelines',
   );
   const person = await callers.assertPerson(
     credentials,

@@ -9,6 +9,7 @@ import {
   toResourceRef,
   type WorkloadRef,
 } from '../../../core/api/permissions/resource';
+import { EVERY_CALLER } from '../../../core/api/permissions/roles/Holders';
 import {
   findActiveWorkload,
   findOperatorDenial,
@@ -108,16 +109,20 @@ async function resolveRequest(
   if (!connection?.operators) return undefined;
   const [person, { launchable }] = await Promise.all([
     callers.resolvePerson(credentials, fresh),
-    namespacePermissions.authorize(credentials, {
-      launchable: agentWorkloadCreatePermission,
-    }),
+    namespacePermissions.authorize(
+      credentials,
+      {
+        launchable: agentWorkloadCreatePermission,
+      },
+      { fresh },
+    ),
   ]);
+  // A repair is no launch: it needs an operator, which `findOperatorDenial` checks.
+  const permitted = launchable.withHolders(EVERY_CALLER);
   return {
     store: getClusterOrThrow(clusters, ref.cluster),
     connection,
     person,
-    ...(!launchable.includes(ref) && {
-      missingPermission: agentWorkloadCreatePermission,
-    }),
+    permissionRefusal: permitted.findRefusal(ref, 'run this job now'),
   };
 }

@@ -21,7 +21,7 @@ export interface Connection {
     name: string;
     clusterScope?: boolean;
     parameters: string[];
-    /** Entity refs of users and groups, and subjects of services. Without it, permissions alone decide. */
+    /** Entity refs of users and groups, `*`, and subjects of services. Without it, the owner launches. */
     launchers?: string[];
   }>;
   /** Suspend steps that are gates although they have a duration. */

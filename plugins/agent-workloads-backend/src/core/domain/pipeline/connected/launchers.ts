@@ -6,7 +6,14 @@ export type Launcher =
   | { userEntityRef: string; ownershipEntityRefs: readonly string[] }
   | { service: string };
 
-/** Every other launcher is the subject of a service's token. */
+/** In a list of launchers or administrators, this stands for every signed-in user. */
+export const EVERY_USER = '*';
+
+const OR = new Intl.ListFormat('en', { type: 'disjunction' });
+/** A list checks one caller against many namespaces, and a user can be in hundreds of groups. */
+const lowerCaseRefs = new WeakMap<Launcher, ReadonlySet<string>>();
+
+/** Every other launcher, except `*`, is the subject of a service's token. */
 export function isUserOrGroup(launcher: string): boolean {
   return /^(user|group):/i.test(launcher);
 }
@@ -41,19 +48,43 @@ export function findLauncherDenial(
   ].join(', and ');
 }
 
-export function includesLauncher(list: string[], launcher: Launcher): boolean {
+export function includesLauncher(
+  list: readonly string[],
+  launcher: Launcher,
+): boolean {
   if ('service' in launcher)
-    return !isUserOrGroup(launcher.service) && list.includes(launcher.service);
-  const refs = [launcher.userEntityRef, ...launcher.ownershipEntityRefs].map(
-    ref => ref.toLowerCase(),
-  );
+    return isService(launcher.service) && list.includes(launcher.service);
+  const refs = getLauncherRefs(launcher);
   return list.some(
-    entry => isUserOrGroup(entry) && refs.includes(entry.toLowerCase()),
+    entry =>
+      entry === EVERY_USER ||
+      (isUserOrGroup(entry) && refs.has(entry.toLowerCase())),
   );
 }
 
-export function formatLaunchers(list: string[]): string {
-  return new Intl.ListFormat('en', { type: 'disjunction' }).format(
-    list.map(entry => (isUserOrGroup(entry) ? entry : `the service ${entry}`)),
+/** The entity refs of a user and their groups, in lower case. A service has none. */
+export function getLauncherRefs(launcher: Launcher): ReadonlySet<string> {
+  if ('service' in launcher) return new Set();
+  const refs =
+    lowerCaseRefs.get(launcher) ??
+    new Set(
+      [launcher.userEntityRef, ...launcher.ownershipEntityRefs].map(ref =>
+        ref.toLowerCase(),
+      ),
+    );
+  lowerCaseRefs.set(launcher, refs);
+  return refs;
+}
+
+export function isService(entry: string): boolean {
+  return entry !== EVERY_USER && !isUserOrGroup(entry);
+}
+
+export function formatLaunchers(list: readonly string[]): string {
+  return OR.format(
+    [...new Set(list)].map(entry => {
+      if (entry === EVERY_USER) return 'signed-in users';
+      return isService(entry) ? `the service ${entry}` : entry;
+    }),
   );
 }

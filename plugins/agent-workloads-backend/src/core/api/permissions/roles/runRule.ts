@@ -1,0 +1,189 @@
+import {
+  agentWorkloadArtifactReadPermission,
+  agentWorkloadGateDecidePermission,
+  agentWorkloadLogReadPermission,
+  agentWorkloadReadPermission,
+  agentWorkloadRerunPermission,
+  agentWorkloadStopPermission,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  getLauncherRefs,
+  includesLauncher,
+  isUserOrGroup,
+  type Launcher,
+} from '../../../domain/pipeline/connected/launchers';
+import { groupBy } from '../../../domain/groupBy';
+import {
+  SERVICE_READER,
+  UNKNOWN_SERVICE_READER,
+} from '../../../domain/workload/runReaders';
+import type {
+  HistoryColumn,
+  HistoryFilter,
+} from '../../../storage/history/History';
+import type { WorkloadResource } from '../resource';
+import {
+  EVERY_CALLER,
+  isApprovalsPipeline,
+  type Holders,
+  type RuleConfig,
+} from './Holders';
+import { listOwners } from './namespaceRule';
+import type { Team } from './Team';
+
+// The ownership rule for runs and schedules. Like a permission rule, it has one form for a single run and one for the
+// database.
+
+/** `everybody` applies only in a connected namespace. */
+type Role = 'operators' | 'readers' | 'everybody';
+
+/** Who has a permission, besides the owners and the requester. */
+const ROLES: Partial<Record<string, readonly Role[]>> = {
+  [agentWorkloadReadPermission.name]: ['operators', 'readers', 'everybody'],
+  [agentWorkloadArtifactReadPermission.name]: ['operators', 'readers'],
+  [agentWorkloadLogReadPermission.name]: ['operators', 'readers'],
+  [agentWorkloadStopPermission.name]: ['operators'],
+  [agentWorkloadRerunPermission.name]: ['operators'],
+};
+
+/** Each gate names its approvers, and no role replaces that. */
+const isLeftToGate = (permission: string) =>
+  permission === agentWorkloadGateDecidePermission.name;
+
+export function listRunHolders(
+  permission: string,
+  { team, run }: { team: Team; run: WorkloadResource },
+  approvals: RuleConfig,
+): Holders {
+  const roles = ROLES[permission] ?? [];
+  const isRequest =
+    run.privateKind === 'request' ||
+    isApprovalsPipeline(approvals, run, run.pipeline);
+  const isPublic = team.connection && !run.privateKind && !isRequest;
+  if (isLeftToGate(permission) || (isPublic && roles.includes('everybody')))
+    return EVERY_CALLER;
+  const template = run.pipeline ? { name: run.pipeline } : undefined;
+  // A user stays the owner of a request when somebody else repeats it.
+  const isOwned = !isRequest || /^user:/i.test(run.owner ?? '');
+  const owners = [
+    ...(isRequest ? [] : listOwners(team, template)),
+    ...(run.owner && isOwned ? [run.owner] : []),
+  ].filter(isUserOrGroup);
+  const holders = [
+    ...owners,
+    ...[run.requester ?? ''].filter(ref => /^user:/i.test(ref)),
+    ...(roles.includes('operators') && !isRequest ? team.operators : []),
+    ...(roles.includes('readers') ? toReaderEntries(run, approvals) : []),
+  ];
+  return { lists: [holders], contacts: owners };
+}
+
+function toReaderEntries(
+  { readers = [] }: WorkloadResource,
+  { services }: RuleConfig,
+): string[] {
+  return readers.flatMap(reader => {
+    if (reader === UNKNOWN_SERVICE_READER) return services;
+    if (!reader.startsWith(SERVICE_READER)) return reader;
+    const subject = reader.slice(SERVICE_READER.length);
+    return isUserOrGroup(subject) ? [] : subject;
+  });
+}
+
+/** The archived runs whose holders include the caller, as far as they are in these teams' namespaces. Undefined for all. */
+export function buildRunFilter(
+  permission: string,
+  { teams, caller }: { teams: readonly Team[]; caller: Launcher },
+  approvals: RuleConfig,
+): HistoryFilter | undefined {
+  if (isLeftToGate(permission)) return undefined;
+  const roles = ROLES[permission] ?? [];
+  const refs = [...getLauncherRefs(caller)].filter(isUserOrGroup);
+  const users = refs.filter(ref => ref.startsWith('user:'));
+  const isMember = (team: Team) =>
+    includesLauncher(listOwners(team), caller) ||
+    (roles.includes('operators') && includesLauncher(team.operators, caller));
+  const shared: HistoryFilter[] = [
+    ...whereOneOf('owner', refs),
+    ...whereInNamespaces(teams.filter(isMember)),
+    ...teams.flatMap(team => wherePipelineIsOwned(team, caller)),
+    ...(roles.includes('everybody') ? wherePublic(teams) : []),
+  ];
+  const readers = roles.includes('readers')
+    ? listReaderKeys(caller, refs, approvals)
+    : [];
+  return {
+    anyOf: [
+      { allOf: [{ anyOf: shared }, { not: whereRequest(approvals) }] },
+      ...whereOneOf('requester', users),
+      ...whereOneOf('owner', users),
+      ...(readers.length > 0 ? [{ readers }] : []),
+    ],
+  };
+}
+
+function listReaderKeys(
+  caller: Launcher,
+  refs: string[],
+  { services }: RuleConfig,
+): string[] {
+  if (!('service' in caller)) return refs;
+  // The subject must be one that a list could name.
+  if (!includesLauncher([caller.service], caller)) return [];
+  return [
+    `${SERVICE_READER}${caller.service}`,
+    ...(services.includes(caller.service) ? [UNKNOWN_SERVICE_READER] : []),
+  ];
+}
+
+function whereOneOf(column: HistoryColumn, values: string[]): HistoryFilter[] {
+  return values.length > 0 ? [{ column, values }] : [];
+}
+
+function whereInNamespaces(teams: readonly Team[]): HistoryFilter[] {
+  return Array.from(
+    groupBy(teams, each => each.cluster),
+    ([cluster, own]) => ({
+      allOf: [
+        { column: 'cluster', values: [cluster] },
+        { column: 'namespace', values: own.map(each => each.namespace) },
+      ],
+    }),
+  );
+}
+
+function wherePipelineIsOwned(team: Team, caller: Launcher): HistoryFilter[] {
+  if (includesLauncher(listOwners(team), caller)) return [];
+  const pipelines = team
+    .listPipelineOwners()
+    .filter(({ owner }) => includesLauncher([owner], caller))
+    .map(({ pipeline }) => pipeline);
+  return whereOneOf('pipeline', pipelines).map(filter => ({
+    allOf: [...whereInNamespaces([team]), filter],
+  }));
+}
+
+/** The runs of an environment stay private if its name is later used for a connected namespace. */
+function wherePublic(teams: readonly Team[]): HistoryFilter[] {
+  return whereInNamespaces(teams.filter(({ connection }) => connection)).map(
+    filter => ({ allOf: [filter, { not: { privateKind: 'environment' } }] }),
+  );
+}
+
+/** Sums have no kind of run, so this also names the pipeline that has nothing but requests. */
+function whereRequest({
+  cluster,
+  namespace,
+  pipeline,
+}: RuleConfig): HistoryFilter {
+  const ofPipeline = namespace && {
+    allOf: [
+      ...whereOneOf('cluster', cluster ? [cluster] : []),
+      ...whereOneOf('namespace', [namespace]),
+      ...whereOneOf('pipeline', [pipeline]),
+    ],
+  };
+  return {
+    anyOf: [{ privateKind: 'request' }, ...(ofPipeline ? [ofPipeline] : [])],
+  };
+}
