@@ -25,6 +25,7 @@ const LISTS = [
   `${API}/gates/decided`,
   `${API}/gates/report`,
   `${API}/insights`,
+  `${API}/jobs?limit=100`,
   '/notifications/notifications?limit=100',
 ];
 

@@ -8,5 +8,6 @@ export const BEFORE_0_4 = [...BEFORE_0_3, '47d01907.tar.br'];
 export const UP_TO_0_4 = [...BEFORE_0_4, '0723820a.tar.br'];
 export const UP_TO_0_5 = [...UP_TO_0_4, '24e77f59.tar.br'];
 export const UP_TO_0_6 = [...UP_TO_0_5, '4f77c68f.tar.br'];
+export const UP_TO_0_7 = [...UP_TO_0_6, '964efdf1.tar.br'];
 
 export const toRelease = (file: string): string => file.replace('.tar.br', '');

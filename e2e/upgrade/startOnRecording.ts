@@ -12,12 +12,19 @@ import {
   CONFIG_FROM_0_5,
   CONFIG_FROM_0_6,
   CONFIG_FROM_0_7,
+  CONFIG_FROM_0_8,
   settingsFor,
   startProduct,
   whyMissing,
 } from './product';
 import { unpack } from './recording';
-import { toRelease, UP_TO_0_4, UP_TO_0_5, UP_TO_0_6 } from './releases';
+import {
+  toRelease,
+  UP_TO_0_4,
+  UP_TO_0_5,
+  UP_TO_0_6,
+  UP_TO_0_7,
+} from './releases';
 
 const RECORDINGS = join(__dirname, 'recordings');
 /** Of the recordings that don't name theirs. */
@@ -53,6 +60,7 @@ export async function startOnRecording(file: string) {
     ...(UP_TO_0_4.includes(file) ? [] : [CONFIG_FROM_0_5]),
     ...(UP_TO_0_5.includes(file) ? [] : [CONFIG_FROM_0_6]),
     ...(UP_TO_0_6.includes(file) ? [] : [CONFIG_FROM_0_7]),
+    ...(UP_TO_0_7.includes(file) ? [] : [CONFIG_FROM_0_8]),
     ...(whyMissing(release) ? [] : [unpackReleasedTemplate(release, dataDir)]),
   ];
   await claimPlace(settings);

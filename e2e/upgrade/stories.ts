@@ -39,6 +39,7 @@ import { watchPlans } from './priceBaseline/story';
 import { approveProductionOnce } from './productionGate/story';
 import { trackPullRequests } from './pullRequests/story';
 import { startReadOnlyRuns } from './readOnlyConnection/story';
+import { repairJobs } from './repairedJobs/story';
 import { createRequests, failWebhook } from './requests';
 import { sealWithOldKey } from './retiredKey/story';
 import { drawSpotChecks } from './spotChecks/story';
@@ -47,6 +48,7 @@ import { submitForms } from './submitForms';
 import { watchTexts } from './textBaseline/story';
 import { requestRerun } from './waitingRerun/story';
 import { requestRetry } from './waitingRetry/story';
+import { awaitScheduledRun } from './waitingSchedule/story';
 
 const APPROVERS = 'group:default/approvers';
 const PLATFORM = 'group:default/platform';
@@ -304,6 +306,8 @@ export async function tellStories(
       breakCronWorkflow,
       startReadOnlyRuns,
       createArgoNamespace,
+      repairJobs,
+      awaitScheduledRun,
       ...(version === LAST_BEFORE_OPA ? [usePolicies] : []),
     ].map(tell => tell(people, cluster)),
     requestRerun(people, appUrl),

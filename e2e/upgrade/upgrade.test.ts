@@ -40,10 +40,12 @@ import {
   UP_TO_0_4,
   UP_TO_0_5,
   UP_TO_0_6,
+  UP_TO_0_7,
   WITHOUT_REQUESTS,
   WITHOUT_STOPS,
   WITHOUT_STORED_DEFAULTS,
 } from './releases';
+import { describeRepairedJobs } from './repairedJobs/describeRepairedJobs';
 import {
   requestRefunds,
   RULE_PIPELINE,
@@ -57,6 +59,7 @@ import { startOnRecording, type Product } from './startOnRecording';
 import { describeTextBaseline } from './textBaseline/describeTextBaseline';
 import { describeWaitingRerun } from './waitingRerun/describeWaitingRerun';
 import { describeWaitingRetry } from './waitingRetry/describeWaitingRetry';
+import { describeWaitingSchedule } from './waitingSchedule/describeWaitingSchedule';
 
 const RECORDINGS = UPGRADED_RELEASES.map(release => `${release}.tar.br`);
 const FIRST_ONLY = { excluded: ['T-2', 'T-3', 'T-4', 'T-5'] };
@@ -345,9 +348,13 @@ describe.each(RECORDINGS)('the data of %s', file => {
   if (!UP_TO_0_6.includes(file)) {
     describeWaitingRerun(() => product);
     describeChangedValues(getPeople);
-    describeFailingCron(() => product);
+    describeFailingCron(file, () => product);
     describeReadOnlyConnection(() => product);
     describeArgoNamespace(getPeople);
+  }
+  if (!UP_TO_0_7.includes(file)) {
+    describeRepairedJobs(() => product);
+    describeWaitingSchedule(getPeople);
   }
   if (file.startsWith(LAST_BEFORE_OPA)) describePolicies(getPeople);
   if (file === FIRST)

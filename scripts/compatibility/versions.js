@@ -18,6 +18,7 @@ const RELEASES = [
   '24e77f59', // 0.5.0
   '4f77c68f', // 0.6.0
   '964efdf1', // 0.7.0
+  'ee83c2fe', // 0.8.0
 ];
 /** The releases that tests upgrade from. CI takes only the oldest and the newest, so that releases don't slow it down. */
 const UPGRADED_RELEASES = process.env.AGENT_WORKLOADS_FEWER_VARIANTS

@@ -1,11 +1,17 @@
 import { describe, it } from 'vitest';
 import { CONNECTED_ARGO } from '../connectedRuns/story';
+import { UP_TO_0_7 } from '../releases';
 import type { Product } from '../startOnRecording';
 import { FAILING_CRON, listCronNotifications, MISSING_TEMPLATE } from './story';
 
 const PROBLEM = `The WorkflowTemplate ${MISSING_TEMPLATE} doesn't exist`;
 
-export function describeFailingCron(getProduct: () => Product): void {
+export function describeFailingCron(
+  file: string,
+  getProduct: () => Product,
+): void {
+  // A notification keeps the title that its release gave it.
+  const state = UP_TO_0_7.includes(file) ? 'Failing' : 'Can’t start';
   describe.concurrent('a CronWorkflow that was reported as failing', () => {
     it("keeps its owner's notification, and its problem until the template exists", async ({
       expect,
@@ -18,7 +24,7 @@ export function describeFailingCron(getProduct: () => Product): void {
       expect(await listCronNotifications(petra)).toMatchObject([
         {
           payload: {
-            title: `Failing: ${FAILING_CRON.name} in ${FAILING_CRON.namespace}`,
+            title: `${state}: ${FAILING_CRON.name} in ${FAILING_CRON.namespace}`,
             description: expect.stringContaining(PROBLEM),
           },
         },
