@@ -1,7 +1,7 @@
 'use strict';
 /**
  * `npm run test:adopt`: makes a new Backstage outside the checkout, and follows the guides on the real cluster: the five
- * commands of 0.7.0, upgrade.md to the last commit, and run-in-production.md. It takes over 15 minutes, so `npm test` leaves it out.
+ * commands of 0.8.0, upgrade.md to the last commit, and run-in-production.md. It takes over 15 minutes, so `npm test` leaves it out.
  *
  *   --five-commands       follow only install.md instead, with the last commit
  *   --by-hand             follow "Install by hand" and connect-a-namespace.md instead

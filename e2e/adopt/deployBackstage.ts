@@ -68,6 +68,8 @@ export async function deployBackstage(adopter: Adopter): Promise<void> {
   await shell(guide.secrets);
   for (const command of guide.build) await shell(command);
   const image = await followDockerfile(adopter);
+  assert.match(await shell(`ls ${image.folder}`), /app-config\.production/);
+  await shell(`! grep development/guest ${image.folder}/app-config*`);
   writeFileSync(
     join(folder, 'backstage.yaml'),
     withImage(guide.manifest, image, deployedPort),

@@ -70,11 +70,20 @@ export async function inBrowser(
   }
 }
 
+/** Creates what a team has before it connects its namespace. */
+export async function addTeamNamespace({ shell }: Adopter, namespace: string) {
+  await shell(`kubectl create namespace ${namespace}`);
+  await shell(
+    `kubectl -n ${namespace} create -f ${join(__dirname, 'team.yaml')}`,
+  );
+}
+
 /** Submits a Workflow as the team does, and waits for its end. */
 export async function runBackup(
   { shell }: Adopter,
   name: string,
   phase: 'Succeeded' | 'Failed',
+  namespace = NAMESPACE,
 ): Promise<void> {
   const value = phase === 'Failed' ? '1' : '0';
   const workflow = JSON.stringify({
@@ -86,9 +95,9 @@ export async function runBackup(
       arguments: { parameters: [{ name: 'exit-code', value }] },
     },
   });
-  await shell(`kubectl -n ${NAMESPACE} create -f - <<'END'\n${workflow}\nEND`);
+  await shell(`kubectl -n ${namespace} create -f - <<'END'\n${workflow}\nEND`);
   await shell(
-    `kubectl -n ${NAMESPACE} wait workflow/${name} --for=jsonpath={.status.phase}=${phase} --timeout=120s`,
+    `kubectl -n ${namespace} wait workflow/${name} --for=jsonpath={.status.phase}=${phase} --timeout=120s`,
   );
 }
 
@@ -139,10 +148,7 @@ export async function seeRuns(
 ): Promise<Person> {
   const { folder, shell, confirm, whileRunning } = adopter;
   appendFileSync(join(folder, 'examples/org.yaml'), COLLEAGUE);
-  await shell(`kubectl create namespace ${NAMESPACE}`);
-  await shell(
-    `kubectl -n ${NAMESPACE} create -f ${join(__dirname, 'team.yaml')}`,
-  );
+  await addTeamNamespace(adopter, NAMESPACE);
   await runBackup(adopter, 'backup-monday', 'Succeeded');
 
   await shell(commands.clone);

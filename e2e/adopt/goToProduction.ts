@@ -21,9 +21,16 @@ import {
   type Options,
 } from './followFiveCommands';
 import { untilSetupPasses, type Adopter, type Urls } from './followGuide';
+import {
+  assertTeamsAreSeparate,
+  connectOtherTeam,
+  OTHER_NAMESPACE,
+  readLog,
+  WITH_SERVICE,
+} from './separateTeams';
 
-/** The release from which the team starts: 0.7.0. */
-const RELEASE = '964efdf1';
+/** The release from which the team starts: 0.8.0. */
+const RELEASE = 'ee83c2fe';
 const ORIGIN = '../origin.git';
 const IN_PRODUCTION = 'kubectl -n backstage';
 /** Longer than a Lease lasts, and than two writes of the restore marker are apart. */
@@ -31,17 +38,22 @@ const SILENCE_MS = 35_000;
 const BACKUPS = {
   'backup-monday': 'Completed', // before the installation
   'backup-tuesday': 'Failed', // seen by the release
+  'backup-customers': 'Completed', // of the other team
+  'backup-salaries': 'Failed', // stopped by its owner
   'backup-wednesday': 'Completed', // seen by the upgraded laptop
   'backup-thursday': 'Failed', // during the move
   'backup-friday': 'Completed', // with the laptop beside production
   'backup-saturday': 'Failed', // while only the laptop runs
 };
 
-/** Waits until History has exactly the backups up to `last`, and the report. Every backup must have its step and log. */
+/**
+ * Waits until History has exactly the backups up to `last`, and the report. Every backup must have its step and log.
+ * Only the laptop's guest is an administrator, who can read the other team's log.
+ */
 async function untilHistoryHas(
   { backend }: Urls,
   last: keyof typeof BACKUPS,
-  report?: WorkloadRef,
+  { report, isLaptop }: { report?: WorkloadRef; isLaptop?: boolean } = {},
 ): Promise<void> {
   const { client } = await Person.signIn(backend, '', 'guest');
   const count = Object.keys(BACKUPS).indexOf(last) + 1;
@@ -56,15 +68,10 @@ async function untilHistoryHas(
     expect(found.sort()).toEqual(expected.sort());
     for (const { cluster, namespace, name, external } of items) {
       if (!external) continue;
-      const workload = { cluster, namespace, name };
-      const [step] = (await client.getAttempt(workload, 1)).nodes;
-      assert(step, `${name} has no step`);
-      const log = await client.downloadLog({
-        workload,
-        attempt: 1,
-        nodeId: step.id,
-      });
-      expect(await log.text()).toContain('Copied 42 tables');
+      const log = readLog(client, { cluster, namespace, name });
+      if (namespace === OTHER_NAMESPACE && !isLaptop)
+        await expect(log).rejects.toMatchObject({ status: 403 });
+      else expect(await log).toContain('Copied 42 tables');
     }
   }).toPass(PATIENCE);
 }
@@ -87,24 +94,29 @@ export async function upgrade(adopter: Adopter, { repository }: Options) {
   assert(pull && build && script && install && more.length === 0);
   await shell(pull);
   await shell(build);
-  expect(await confirm(script)).toContain('Update the installed manifests');
+  expect(await confirm(script)).toContain('makes the guest an administrator');
   await shell(install);
   expect(await shell(script)).toContain('Nothing to change');
+  await shell(
+    'kubectl diff --server-side -k ../agent-workloads/install/connected-only',
+  );
   await assertReadOnly(adopter);
   expect(
     await shell('kubectl get serviceaccounts,clusterrolebindings -A -o name'),
   ).not.toContain('provisioner');
 }
 
-/** Makes the connection writable, and leaves a run at its gate for production. */
+/** Makes the connection writable, adds a second team, and leaves a run at its gate for production. */
 export async function useUpgradedLaptop(adopter: Adopter) {
-  const { writable, start } = readCommands(ORIGIN, 'HEAD');
+  const { connect, writable, start } = readCommands(ORIGIN, 'HEAD');
   await adopter.confirm(writable);
   await adopter.shell(START_REPORT_SERVER);
-  return adopter.whileRunning(start, async urls => {
+  await connectOtherTeam(adopter, connect);
+  return adopter.whileRunning(`${WITH_SERVICE} ${start}`, async urls => {
     await untilSetupPasses(urls.backend, 'team-platform', { strict: true });
+    await assertTeamsAreSeparate(adopter, urls);
     await runBackup(adopter, 'backup-wednesday', 'Succeeded');
-    await untilHistoryHas(urls, 'backup-wednesday');
+    await untilHistoryHas(urls, 'backup-wednesday', { isLaptop: true });
     const launcher = await Person.signIn(urls.backend, '', 'guest');
     return (await launchReport(launcher)).run;
   });
@@ -145,7 +157,7 @@ export async function useProduction(
       await approve(page, report.name);
       await approver.until(report, hasEnded);
     });
-    await untilHistoryHas(urls, 'backup-thursday', report);
+    await untilHistoryHas(urls, 'backup-thursday', { report });
   });
   expect(await readCleanLog(adopter)).toContain('Adding the finished runs');
 }
@@ -185,7 +197,7 @@ export async function startLaptopAgain(
     );
     await runBackup(adopter, 'backup-friday', 'Succeeded');
     await whileForwarding(open, urls =>
-      untilHistoryHas(urls, 'backup-friday', report),
+      untilHistoryHas(urls, 'backup-friday', { report }),
     );
     await readCleanLog(adopter);
 
@@ -218,7 +230,7 @@ export async function startLaptopAgain(
       ${IN_PRODUCTION} rollout status deployment/backstage`,
     );
     await whileForwarding(open, urls =>
-      untilHistoryHas(urls, 'backup-saturday', report),
+      untilHistoryHas(urls, 'backup-saturday', { report }),
     );
     await sleep(SILENCE_MS);
     await untilStandsBack(laptop);
