@@ -14,6 +14,8 @@ import type { Host } from './installHost';
 import { ROOT, type Workspace } from './Workspace';
 
 const START_TIMEOUT_MS = 300_000;
+const CONNECTED = 'team-approvers';
+const KUBECTL = 'kubectl --kubeconfig kubeconfig --cache-dir .kube';
 
 /** The backend of an installed host, with its own embedded cluster. */
 export class RunningHost {
@@ -39,12 +41,13 @@ export class RunningHost {
       'install/approvals/namespace',
     ])
       await workspace.run(
-        `kubectl --kubeconfig kubeconfig --cache-dir .kube apply --server-side -k "${join(
-          ROOT,
-          manifests,
-        )}"`,
+        `${KUBECTL} apply --server-side -k "${join(ROOT, manifests)}"`,
         this.folder,
       );
+    await workspace.run(
+      `${KUBECTL} create namespace ${CONNECTED}`,
+      this.folder,
+    );
     const port = await freePort();
     this.url = `http://127.0.0.1:${port}`;
     await writeFile(
@@ -78,6 +81,24 @@ export class RunningHost {
         throw new Error(this.log);
       await sleep(300);
     }
+  }
+
+  /** Starts a Workflow in the connected namespace, as its team would. */
+  async submit(workspace: Workspace, name: string): Promise<void> {
+    const workflow = {
+      apiVersion: 'argoproj.io/v1alpha1',
+      kind: 'Workflow',
+      metadata: { name, namespace: CONNECTED },
+      spec: {
+        entrypoint: 'main',
+        templates: [{ name: 'main', suspend: { duration: '1' } }],
+      },
+    };
+    await writeFile(join(this.folder, 'workflow.yaml'), stringify(workflow));
+    await workspace.run(
+      `${KUBECTL} apply --server-side -f workflow.yaml`,
+      this.folder,
+    );
   }
 
   /** Bundles the host's app, and opens one of its pages as the approver. */
@@ -151,6 +172,13 @@ export class RunningHost {
       agentWorkloads: {
         clusters: [{ name: 'embedded', kubeconfig }],
         namespaceSelector: 'agent-workloads.io/environment=true',
+        connectedNamespaces: [
+          {
+            namespace: CONNECTED,
+            owner: 'group:default/approvers',
+            readOnly: true,
+          },
+        ],
         reconciler: { leaseNamespace: 'default' },
         integrity: { key: randomBytes(32).toString('hex') },
         defaults: { approvers: ['group:default/approvers'] },

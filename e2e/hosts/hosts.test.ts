@@ -112,7 +112,7 @@ describe.each(HOSTS)('$name', host => {
     await expect.poll(readStatus).toBe('completed');
   });
 
-  it('announces and indexes a request, and runs its template after an approval in the browser', async () => {
+  it('announces a request, keeps it out of search, and runs its template after an approval in the browser', async () => {
     await rita.untilTemplate('greet');
     const title = 'Greet the newcomers';
     const parameters = { templateRef: 'template:default/greet', values: {} };
@@ -131,9 +131,12 @@ describe.each(HOSTS)('$name', host => {
       { idempotencyKey: 'greet-newcomers' },
     );
     await expect.poll(() => read('/notifications')).toContain(title);
+    // The index that has this later run would also have the request.
+    await portal.submit(workspace, 'inventory');
     await expect
-      .poll(() => read('/search/query?term=newcomers'))
-      .toContain(title);
+      .poll(() => read('/search/query?term=inventory'))
+      .toContain('team-approvers');
+    expect(await read('/search/query?term=newcomers')).not.toContain(title);
     const page = await portal.openPage(url);
     await page.getByRole('button', { name: /^Approve/ }).click();
     await expect

@@ -8,7 +8,7 @@ import { hasEnded, signInAll, type People } from '../../Person';
 import { ArgoNamespace } from './support/ArgoNamespace';
 import { KubeApi } from './support/KubeApi';
 import { PortalProcess } from './support/portalProcess';
-import { CLUSTER } from './support/portalSettings';
+import { CLUSTER, LAUNCHERS } from './support/portalSettings';
 import { until } from './support/until';
 import type { Live } from './support/workloads';
 
@@ -130,7 +130,7 @@ beforeAll(async () => {
         owner: 'group:default/platform',
         approvers: ['group:default/approvers'],
         unknownRequester: 'allow',
-        templates: ['replacing'],
+        templates: [{ name: 'replacing', launchers: LAUNCHERS }],
         artifacts: { bucket: team.name },
       },
     ],

@@ -13,7 +13,7 @@ import { ArgoNamespace } from './support/ArgoNamespace';
 import { KubeApi } from './support/KubeApi';
 import { ROOT } from './support/portalAccount';
 import { PortalProcess } from './support/portalProcess';
-import { CLUSTER } from './support/portalSettings';
+import { CLUSTER, LAUNCHERS } from './support/portalSettings';
 import { until } from './support/until';
 import type { Live } from './support/workloads';
 
@@ -179,7 +179,7 @@ beforeAll(async () => {
         owner: 'group:default/platform',
         approvers: ['group:default/approvers'],
         unknownRequester: 'allow',
-        templates: ['locked'],
+        templates: [{ name: 'locked', launchers: LAUNCHERS }],
         artifacts: { bucket: team.name },
         approvalRules: [
           {

@@ -16,7 +16,7 @@ import { KubeApi } from './support/KubeApi';
 import { ROOT } from './support/portalAccount';
 import { PortalApi, USERS } from './support/portalApi';
 import { PortalProcess } from './support/portalProcess';
-import { CLUSTER, portalFolder } from './support/portalSettings';
+import { CLUSTER, LAUNCHERS, portalFolder } from './support/portalSettings';
 import { getCatalogEntity, runTemplate } from './support/scaffold';
 import { teamValues } from './support/teamValues';
 import { until } from './support/until';
@@ -192,6 +192,7 @@ it(
       {
         title: 'Changes',
         owner: 'group:default/platform',
+        launchers: LAUNCHERS,
         cluster: CLUSTER,
         namespace,
         delivery: 'apply',
@@ -396,6 +397,7 @@ it(
       {
         title: 'App',
         owner: 'group:default/platform',
+        launchers: LAUNCHERS,
         delivery: 'apply',
         cluster: CLUSTER,
         namespace: appNamespace,

@@ -15,7 +15,7 @@ import { KubeApi } from './support/KubeApi';
 import { ROOT } from './support/portalAccount';
 import { PortalApi, USERS } from './support/portalApi';
 import { PortalProcess } from './support/portalProcess';
-import { CLUSTER, portalFolder } from './support/portalSettings';
+import { CLUSTER, LAUNCHERS, portalFolder } from './support/portalSettings';
 import { type EndedTask, runTemplate } from './support/scaffold';
 import {
   IMAGES,
@@ -279,6 +279,7 @@ describe("under a company's admission rules", { timeout: TIMEOUT_MS }, () => {
         namespace,
         title: 'Changes',
         owner: 'group:default/platform',
+        launchers: LAUNCHERS,
         pipeline: 'change-component',
         s3: 'shared',
         litellm: 'none',

@@ -16,7 +16,7 @@ import { ArgoNamespace } from './support/ArgoNamespace';
 import { KubeApi } from './support/KubeApi';
 import { PORTAL, PROVISIONER, ROOT } from './support/portalAccount';
 import { PortalProcess } from './support/portalProcess';
-import { CLUSTER } from './support/portalSettings';
+import { CLUSTER, LAUNCHERS } from './support/portalSettings';
 import { until } from './support/until';
 import { listWorkflows, type Live } from './support/workloads';
 
@@ -186,10 +186,10 @@ beforeAll(async () => {
           { name: 'plan-and-apply', parameters: ['stack'] },
           { name: 'own-values', parameters: ['tag'] },
           { name: `${team.name}-*`, clusterScope: true },
-          ...Object.keys(SPECS).filter(
-            name => !['plain', 'own-values'].includes(name),
-          ),
-        ],
+          ...Object.keys(SPECS)
+            .filter(name => !['plain', 'own-values'].includes(name))
+            .map(name => ({ name })),
+        ].map(template => ({ ...template, launchers: LAUNCHERS })),
         timedGates: ['timed/approve', 'canary/approve'],
         artifacts: { bucket: team.name },
       },

@@ -8,7 +8,7 @@ import { ArgoNamespace } from './support/ArgoNamespace';
 import { KubeApi } from './support/KubeApi';
 import { ROOT } from './support/portalAccount';
 import { PortalProcess } from './support/portalProcess';
-import { CLUSTER } from './support/portalSettings';
+import { CLUSTER, LAUNCHERS } from './support/portalSettings';
 import { until } from './support/until';
 
 const PORT = 25_196;
@@ -154,7 +154,10 @@ it('keeps a pause that was resumed before the connection became writable', async
   );
 
   await team.connect();
-  await restartWith({ ...WRITABLE, templates: ['release'] });
+  await restartWith({
+    ...WRITABLE,
+    templates: [{ name: 'release', launchers: LAUNCHERS }],
+  });
   await untilRun('pauses', ({ state }) => state === 'Suspended');
   await team.argo('terminate', 'resumed');
   await until(

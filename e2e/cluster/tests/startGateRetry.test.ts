@@ -21,7 +21,7 @@ import { KubeApi } from './support/KubeApi';
 import { PodHistory } from './support/PodHistory';
 import { portalToken, ROOT } from './support/portalAccount';
 import { PortalProcess } from './support/portalProcess';
-import { CLUSTER } from './support/portalSettings';
+import { CLUSTER, LAUNCHERS } from './support/portalSettings';
 import { until } from './support/until';
 import { listWorkflows, workflowsPath, type Live } from './support/workloads';
 
@@ -145,7 +145,7 @@ beforeAll(async () => {
         approvers: ['group:default/approvers'],
         unknownRequester: 'allow',
         showAllRuns: true,
-        templates: [{ name: '*', parameters: ['env'] }],
+        templates: [{ name: '*', parameters: ['env'], launchers: LAUNCHERS }],
         artifacts: { bucket: team.name },
         approvalRules: [
           {

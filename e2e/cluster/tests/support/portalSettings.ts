@@ -13,6 +13,9 @@ export const TEAMS = ['team-a', 'team-b'];
 /** The test cluster's name in app-config.cluster.yaml. */
 export const CLUSTER = 'cluster';
 
+/** Rita's team, for templates and environments that another team owns. */
+export const LAUNCHERS = ['group:default/market-research'];
+
 export const OTHER_INSTANCE = 'other-checkout';
 
 /** Settings that a test changes. */
