@@ -3,6 +3,7 @@ pipeline: change-component
 title: Sample changes
 description: Changes the sample components, whose Git repositories are on this machine.
 owner: group:default/platform
+launchers: ['*']
 system: system:default/online-shop
 bucket: sample-changes
 allowedHosts: ''

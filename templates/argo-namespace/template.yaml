@@ -146,7 +146,7 @@ spec:
           The namespace **${{ parameters.namespace }}** is connected, and now belongs to its team. Add your own WorkflowTemplates with
           `kubectl apply -n ${{ parameters.namespace }} -f FILE`.
           {% if not steps.apply.output.example %}
-          You can't launch its example from Backstage. Either you lack the permission, or the namespace's pattern in app-config doesn't list it under `templates`.
+          You can't launch its example from Backstage. The namespace's pattern in app-config says under `templates` what can be launched, and by whom.
           {% endif %}
           {% if steps.apply.output.warning %}
           **Warning:** ${{ steps.apply.output.warning }}

@@ -438,7 +438,7 @@ spec:
           {% if steps.apply.output.mayLaunch %}
           To try it, select **Launch a run**.
           {% else %}
-          You don't have permission to launch runs here. Ask the environment's owner, **${{ steps.apply.output.environmentOwner }}**.
+          You can't launch runs here. Ask the environment's owner, **${{ steps.apply.output.environmentOwner }}**.
           {% endif %}
           {% for warning in steps.values.output.warnings %}
           - ${{ warning }}

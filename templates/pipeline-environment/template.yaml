@@ -7,7 +7,7 @@ metadata:
   tags: [ai, agents, kubernetes, platform]
   annotations:
     # In your copy, set a new version whenever you change the manifests. What an earlier one wrote is then outdated.
-    agent-workloads.io/template-version: '97a28901'
+    agent-workloads.io/template-version: 'f4af2ffb'
 spec:
   type: environment
   owner: group:default/platform
@@ -38,6 +38,7 @@ spec:
       ui:order:
         - title
         - owner
+        - launchers
         - pipeline
         - approvers
         - cluster
@@ -153,6 +154,17 @@ spec:
           ui:options:
             catalogFilter:
               kind: Group
+        launchers:
+          title: Launchers
+          description: Who may launch here besides the owner. They see only their own runs.
+          type: array
+          maxItems: 50
+          items: { type: string }
+          ui:field: AgentWorkloadEntityPicker
+          ui:options:
+            everybody: true
+            catalogFilter:
+              kind: [Group, User]
         system:
           title: System
           description: The catalog system that the environment belongs to.
@@ -778,6 +790,8 @@ spec:
           then: { properties: { delivery: *notInReview } }
         - if: { properties: { serviceCidrs: { maxItems: 0 } } }
           then: { properties: { serviceCidrs: *notInReview } }
+        - if: { properties: { launchers: { maxItems: 0 } } }
+          then: { properties: { launchers: *notInReview } }
         - if: { properties: { readSecrets: { maxItems: 0 } } }
           then: { properties: { readSecrets: *notInReview } }
   steps:
@@ -802,6 +816,7 @@ spec:
           title: ${{ parameters.title }}
           description: ${{ parameters.description }}
           owner: ${{ parameters.owner }}
+          launchers: ${{ parameters.launchers }}
           system: ${{ parameters.system }}
           readerGroup: ${{ parameters.readerGroup }}
           approvers: ${{ [parameters.approvers] if parameters.approvers else [] }}
@@ -1012,9 +1027,9 @@ spec:
 
           Namespace **${{ parameters.namespace }}** in cluster **${{ parameters.cluster }}** is set up. It appears in the catalog in a few seconds.
           {% if parameters.pipeline == "none" and not steps.trial.output.mayAddPipeline %}
-          You don't have permission to add pipelines here. Ask the environment's owner, **${{ steps.trial.output.environmentOwner }}**.
+          You can't add pipelines here. Ask the environment's owner, **${{ steps.trial.output.environmentOwner }}**.
           {% elif parameters.pipeline != "none" and not steps.trial.output.mayLaunch %}
-          You don't have permission to launch runs here. Ask the environment's owner, **${{ steps.trial.output.environmentOwner }}**.
+          You can't launch runs here. Ask the environment's owner, **${{ steps.trial.output.environmentOwner }}**.
           {% elif parameters.pipeline == "none" %}
           To run your agent here, select **Add a pipeline**.
           {% endif %}

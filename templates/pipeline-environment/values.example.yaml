@@ -6,6 +6,7 @@ namespace: team-market
 title: Market research
 description: Compares the prices of the shops that we follow.
 owner: group:default/market-research
+launchers: [group:default/sales] # besides the owner; '*' is every signed-in user
 system: system:default/competitor-intelligence
 external: true
 approvers: [group:default/approvers]

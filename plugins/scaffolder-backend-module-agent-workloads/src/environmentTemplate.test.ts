@@ -529,6 +529,7 @@ describe('templates/pipeline-environment', () => {
 
 describe('an environment that exists', () => {
   const SHARED = shared.get('embedded') ?? {};
+  const LAUNCHERS = ['*', 'group:default/sales', 'plugin:catalog'];
 
   /** Applies answers to an empty cluster, and reads what exists then. */
   async function formOf(name: string, answers: JsonObject) {
@@ -557,6 +558,7 @@ describe('an environment that exists', () => {
     ],
     ['limited', { ...ANSWERS, runUsd: 0.5, runTokens: 1000, monthUsd: 100 }],
     ['token-reading', { ...CHANGE, readSecrets: ['tracker', 'wiki'] }],
+    ['shared by teams', { ...CHANGE, launchers: LAUNCHERS }],
     ['limited change', { ...CHANGE, monthUsd: 100 }],
     ['installed', { ...INSTALLED, bucket: 'mine', delivery: 'apply' }],
     [
@@ -635,6 +637,21 @@ describe('an environment that exists', () => {
     present = { form };
     const answers = { ...form.answers, ...ANSWERS, basis: form.basis };
     expect(await valuesOf(answers as JsonObject)).toEqual(fresh);
+  });
+
+  it('keeps the launchers until the form or a client clears them', async () => {
+    const launchers = LAUNCHERS;
+    const { form } = await formOf('launchers', { ...ANSWERS, launchers });
+    present = { form };
+    expect(form.answers.launchers).toEqual(launchers);
+    expect(await valuesOf(ANSWERS)).toMatchObject({ launchers });
+    for (const basis of ['', form.basis])
+      expect(
+        await valuesOf({ ...ANSWERS, basis, launchers: [] }),
+      ).toMatchObject({ launchers: [] });
+    await expect(
+      valuesOf({ ...ANSWERS, launchers: ['user:default/ann,*'] }),
+    ).rejects.toThrow('launchers: must be a list');
   });
 
   it('keeps what the form does not show', async () => {

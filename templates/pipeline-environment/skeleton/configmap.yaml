@@ -14,6 +14,9 @@ metadata:
     agent-workloads.io/description: ${{ values.description | dump }}
 {%- endif %}
     agent-workloads.io/owner: ${{ values.owner }}
+    # Who may launch here besides the owner, separated by commas: users, groups, * for every signed-in user, or the
+    # subjects of services. It is set even if empty, so that it replaces a list that was added with kubectl.
+    agent-workloads.io/launchers: ${{ (values.launchers or []) | join(",") | dump }}
 {%- if values.system %}
     agent-workloads.io/system: ${{ values.system }}
 {%- endif %}
@@ -33,8 +36,8 @@ metadata:
     # List only Secrets that can do no harm, such as those for this namespace's own services.
     agent-workloads.io/secrets-before-gate: ${{ values.secretsBeforeGate | dump }}
 {%- if values.restrictPipelines %}
-    # In Backstage, adding or changing a pipeline here requires the permission agentworkload.pipeline.govern or
-    # agentworkload.manifest.apply, because a pipeline can read every Secret in the namespace. kubectl isn't affected.
+    # In Backstage, only administrators can add or change a pipeline here, because a pipeline can read every Secret in
+    # the namespace. kubectl isn't affected.
     agent-workloads.io/restrict-pipelines: 'true'
 {%- endif %}
 data:

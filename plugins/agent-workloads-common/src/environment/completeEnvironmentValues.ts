@@ -67,6 +67,11 @@ export interface EnvironmentValues
   description: string;
   /** The entity ref of the user or group that owns the environment and its first pipeline. */
   owner: string;
+  /**
+   * Who may launch in the environment besides its owner: entity refs of users and groups, `*` for every signed-in
+   * user, or subjects of services. Default: none.
+   */
+  launchers?: string[];
   /** The entity ref of the catalog system that the environment belongs to. Empty if there is none. */
   system: string;
   /**
@@ -247,6 +252,8 @@ export const ENVIRONMENT_IMAGES: Required<EnvironmentValues['images']> = {
 
 const ENTITY_REF =
   /^[a-z]+:[a-zA-Z0-9]([-a-zA-Z0-9_.]*[a-zA-Z0-9])?\/[a-zA-Z0-9]([-a-zA-Z0-9_.]*[a-zA-Z0-9])?$/;
+/** The annotation separates its entries with commas. */
+const LAUNCHER = /^[^\s,\p{Cc}]{1,253}$/u;
 const SECRET =
   /^(generate|existing|config:[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)$/;
 const QUANTITY = /^[0-9]+(\.[0-9]+)?(m|k|Ki|M|Mi|G|Gi|T|Ti)?$/;
@@ -289,6 +296,7 @@ export const ENVIRONMENT_FIELDS = {
   title: text(),
   description: text(/^/, ''),
   owner: text(ENTITY_REF),
+  launchers: list(LAUNCHER),
   system: text(ENTITY_REF, ''),
   external: flag,
   approvers: list(ENTITY_REF, ['group:default/approvers']),

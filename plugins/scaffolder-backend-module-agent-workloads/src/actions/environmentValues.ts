@@ -1,6 +1,6 @@
 import { ConflictError, InputError } from '@backstage/errors';
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
-import type { JsonObject } from '@backstage/types';
+import type { JsonObject, JsonValue } from '@backstage/types';
 import {
   ANNOTATIONS,
   completeEnvironmentValues,
@@ -229,6 +229,9 @@ export const createEnvironmentValuesAction = (
                 },
               );
         if (existing) assertSamePipeline(formValues, existing);
+        // An API client sees no preview, so it only clears the list on purpose.
+        if (!basis && ctx.input.values.launchers === undefined)
+          formValues.launchers = existing?.answers.launchers as JsonValue;
         ctx.output('emptySecrets', existing?.emptySecrets ?? []);
         const questions = (existing?.questions ?? []).filter(
           ({ id }) => !teamValues.includes(id),

@@ -35,6 +35,7 @@ const FIELDS_IN_FORM: Partial<Record<string, readonly string[]>> = {
     ANNOTATIONS.title,
     ANNOTATIONS.description,
     ANNOTATIONS.owner,
+    ANNOTATIONS.launchers,
     ANNOTATIONS.system,
     ANNOTATIONS.secretsBeforeGate,
   ),

@@ -7,6 +7,7 @@ import {
 import { parse } from 'yaml';
 import { isRecord } from '../../../core/domain/isRecord';
 import { readBudget } from '../../../core/domain/pipeline/budget';
+import { splitCommaList } from '../../../core/domain/text';
 import { ARGO_CONFIGMAP, listArgoSecretKeys } from './argoSecrets';
 import { extractNetworkValues } from './extractNetworkValues';
 import type { Manifest } from '../apply/manifests';
@@ -103,6 +104,7 @@ export function extractEnvironmentValues(
     title: annotations[ANNOTATIONS.title],
     description: annotations[ANNOTATIONS.description],
     owner: annotations[ANNOTATIONS.owner],
+    launchers: splitCommaList(annotations[ANNOTATIONS.launchers]),
     system: annotations[ANNOTATIONS.system],
     external: annotations[ANNOTATIONS.catalog] === 'external',
     approvers,

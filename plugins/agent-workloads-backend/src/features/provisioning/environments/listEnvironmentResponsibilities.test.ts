@@ -18,13 +18,17 @@ const USERS = new Map([
 
 function check({
   owner = 'money',
+  launchers = '',
   pipelineOwner = 'money',
   floor = {},
   expandToUsers = async () => USERS,
 }) {
   const store = new InMemoryClusterStore();
   const environment = anEnvironment();
-  environment.metadata.annotations = { [ANNOTATIONS.owner]: owner };
+  environment.metadata.annotations = {
+    [ANNOTATIONS.owner]: owner,
+    [ANNOTATIONS.launchers]: launchers,
+  };
   store.put(environment);
   const template = aTemplate({ metadata: { name: 'pay' } });
   template.metadata.annotations = {
@@ -63,6 +67,17 @@ it('names each owner and approver of a renamed team, and the form that changes i
       reason: expect.stringContaining(`${GONE} is not in the catalog`),
     })),
   );
+});
+
+it('names a launcher that the catalog lacks, but no service', async () => {
+  const launchers = `${MONEY}, *, nightly-job, plugin:catalog, ${GONE}`;
+  expect(await check({ launchers })).toMatchObject([
+    {
+      what: 'Launcher',
+      reason: expect.stringContaining(`${GONE} is not in the catalog`),
+      change: { cluster: 'embedded', namespace: 'demo' },
+    },
+  ]);
 });
 
 it.each([

@@ -1,11 +1,14 @@
+import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Responsibility } from '../../../core/api/inventory/checkOwnersAndApprovers';
 import { isPipeline } from '../../../core/api/inventory/findPipelines';
 import { computeDefaultTerms } from '../../../core/api/inventory/Pipelines';
 import { readCatalogMetadata } from '../../../core/api/inventory/readCatalogMetadata';
 import type { WorkflowTemplate } from '../../../core/domain/argo/types';
+import { isUserOrGroup } from '../../../core/domain/pipeline/connected/launchers';
 import { readPipelineApproval } from '../../../core/domain/pipeline/floor';
 import { listPipelineGates } from '../../../core/domain/pipeline/preflightPipeline';
 import { getTargetParameter } from '../../../core/domain/pipeline/target';
+import { splitCommaList } from '../../../core/domain/text';
 import type { TermsSettings } from '../../../core/domain/workload/gates/terms';
 import type { ClusterStore } from '../../../core/kube/ClusterStore';
 import {
@@ -14,16 +17,18 @@ import {
   getClusterTemplates,
 } from '../../../core/kube/templates';
 
-/** The owner of an environment, and the owners and approvers of the pipelines that run there. */
+/** The owner and launchers of an environment, and the owners and approvers of the pipelines that run there. */
 export function listEnvironmentResponsibilities(
   settings: TermsSettings,
   store: ClusterStore,
   namespace: string,
 ): Responsibility[] {
   const ref = { cluster: store.name, namespace };
-  const { owner } = readCatalogMetadata(
-    findEnvironment(store, namespace)?.metadata ?? {},
-  );
+  const metadata = findEnvironment(store, namespace)?.metadata;
+  const { owner } = readCatalogMetadata(metadata ?? {});
+  const launchers = splitCommaList(
+    metadata?.annotations?.[ANNOTATIONS.launchers],
+  ).filter(isUserOrGroup);
   const lookup = createTemplateLookup(store, namespace);
 
   function findTerms(template: WorkflowTemplate) {
@@ -65,8 +70,13 @@ export function listEnvironmentResponsibilities(
         ...(terms ? [{ what: `Approvers of ${name}`, terms, ...fix }] : []),
       ];
     });
-  const advice = 'Change the environment, or correct the catalog';
-  return owner
-    ? [{ what: 'Owner', owner, advice, change: ref }, ...pipelines]
-    : pipelines;
+  const fix = {
+    advice: 'Change the environment, or correct the catalog',
+    change: ref,
+  };
+  return [
+    ...(owner ? [{ what: 'Owner', owner, ...fix }] : []),
+    ...launchers.map(each => ({ what: 'Launcher', owner: each, ...fix })),
+    ...pipelines,
+  ];
 }
