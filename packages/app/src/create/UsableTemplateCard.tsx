@@ -16,7 +16,7 @@ const { defaultComponent: DefaultCard } = TemplateCard.ref as unknown as {
   defaultComponent: ComponentType<TemplateCardComponentProps>;
 };
 
-/** Backstage's card, unless the user is known to lack the permission that the template needs. */
+/** Backstage's card, unless the user is known to have no environment in which the template would work. */
 export const UsableTemplateCard = (props: TemplateCardComponentProps) => {
   const api = useApi(agentWorkloadsApiRef);
   const { data, isPending } = useQuery(

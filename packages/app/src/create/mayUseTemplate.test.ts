@@ -14,7 +14,8 @@ const TEMPLATES = [
 
 it.each([
   [true, TEMPLATES.map(({ name }) => name)],
-  [false, ['other']],
+  // Anybody can get an environment's manifests.
+  [false, ['pipeline-environment', 'other']],
 ])('with all permissions %s, offers %j', (may, expected) => {
   const items = [
     {
@@ -26,7 +27,7 @@ it.each([
     },
   ];
   const offered = TEMPLATES.filter(metadata =>
-    mayUseTemplate({ metadata }, { items, mayCreate: may }),
+    mayUseTemplate({ metadata }, { items }),
   );
   expect(offered.map(({ name }) => name)).toEqual(expected);
 });

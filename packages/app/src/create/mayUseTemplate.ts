@@ -3,7 +3,6 @@ type Template = {
 };
 
 type Environments = {
-  mayCreate?: boolean;
   items: Array<{
     cluster: string;
     namespace: string;
@@ -13,12 +12,11 @@ type Environments = {
   }>;
 };
 
-/** False for a template of Agent Workloads that would end in a permission error. */
+/** False for a template of Agent Workloads whose task would be refused. */
 export function mayUseTemplate(
   { metadata: { name, annotations = {} } }: Template,
-  { items, mayCreate = true }: Environments,
+  { items }: Environments,
 ): boolean {
-  if (name === 'pipeline-environment') return mayCreate;
   if (name === 'remove-environment') return items.some(each => each.mayRemove);
   if (name === 'new-pipeline') return items.some(each => each.mayAddPipeline);
   const environment = items.find(

@@ -3,7 +3,7 @@ export const batchMessages = {
   change: 'Change',
   edit: 'Edit as a new batch',
   editNotice:
-    'Launching a component here replaces its run in the original batch. An unfinished run is stopped, if you have permission to stop it.',
+    'Launching a component here replaces its run in the original batch. An unfinished run is stopped, if you can stop it.',
   replaced: 'This run was replaced',
   replacedText:
     'A corrected batch has a newer run for this component, so this one can’t run again.',

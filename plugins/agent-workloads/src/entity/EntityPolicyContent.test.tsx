@@ -491,10 +491,11 @@ describe('the policy of a pipeline', () => {
   });
 
   it('is only text for people who may not change it', async () => {
-    await open({ policy: { ...SAVED, mayEdit: false } });
+    const editRefusal = 'Only governors can change it';
+    await open({ policy: { ...SAVED, mayEdit: false, editRefusal } });
     expect(await editor()).toHaveAttribute('aria-readonly', 'true');
     await userEvent.click(screen.getByText('Policy of this pipeline'));
-    expect(screen.getByText(/This policy is read-only/)).toBeVisible();
+    expect(screen.getByText(/Only governors can change it/)).toBeVisible();
     expect(screen.queryByRole('button', { name: 'Save' })).toBeNull();
   });
 });
@@ -548,13 +549,16 @@ describe('a policy from before the upgrade', () => {
 
   it.each([
     ['that does not compile', true, true, /Correct the policy below, and save/],
-    ['without the permission', false, false, /confirming it needs/],
+    ['without the permission', false, false, /Only governors can change it/],
   ])(
     'offers no confirmation for one %s',
     async (_, mayEdit, isError, advice) => {
       const upgradeReview = { findings: [{ ...finding, isError }] };
-      await open({ policy: { ...SAVED, mayEdit, upgradeReview } });
-      expect(await screen.findByText(advice)).toBeInTheDocument();
+      const editRefusal = mayEdit ? undefined : 'Only governors can change it';
+      await open({ policy: { ...SAVED, mayEdit, editRefusal, upgradeReview } });
+      expect(
+        (await screen.findByText('Line 3:')).closest('[role=alert]'),
+      ).toHaveTextContent(advice);
       expect(screen.queryByRole('button', CONFIRM)).not.toBeInTheDocument();
     },
   );

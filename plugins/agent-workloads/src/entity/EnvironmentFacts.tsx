@@ -5,8 +5,10 @@ import { CheckSummary } from '../setup/CheckSummary';
 import { Definitions } from '../shared/components/Definitions';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
+import { RefText } from '../shared/components/RefText';
+import { formatLauncher } from '../shared/format/formatLauncher';
 
-/** The state, limits and version of an environment, and the checks that found something. */
+/** The state, launchers, limits and version of an environment, and the checks that found something. */
 export function EnvironmentFacts({
   environment,
   withPipelines,
@@ -19,6 +21,7 @@ export function EnvironmentFacts({
     namespace,
     limits = {},
     pipelines,
+    launchers,
     outdated,
     checks,
   } = environment;
@@ -48,6 +51,14 @@ export function EnvironmentFacts({
             </Link>,
           ],
           [t('entity.pipelines'), withPipelines ? pipelineLinks : undefined],
+          [
+            t('pipelines.launchers.title'),
+            launchers && (
+              <RefText
+                text={launchers.map(each => formatLauncher(t, each)).join(', ')}
+              />
+            ),
+          ],
           ...Object.entries(limits).map(
             ([name, { limit, used }]) =>
               [

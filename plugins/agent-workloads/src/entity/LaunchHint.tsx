@@ -1,19 +1,15 @@
 import type { EnvironmentView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { EntityLink } from '../shared/components/EntityLink';
 import { Muted } from '../shared/components/Muted';
-import { useText } from '../shared/hooks/useText';
+import { RefText } from '../shared/components/RefText';
 
-/** Says whom to ask if the user may not launch in an environment. The permission policy can't list who may, so it names the owner. */
-export function LaunchHint({ environment }: { environment?: EnvironmentView }) {
-  const t = useText();
-  if (!environment || environment.mayLaunch) return null;
-  return (
+/** Says whom to ask if the user may not launch in an environment. */
+export const LaunchHint = ({
+  environment,
+}: {
+  environment?: EnvironmentView;
+}) =>
+  environment?.launchRefusal ? (
     <Muted as="div">
-      {environment.owner
-        ? t('entity.askOwner', {
-            owner: <EntityLink entityRef={environment.owner} />,
-          })
-        : t('entity.askAdministrator')}
+      <RefText text={environment.launchRefusal} />
     </Muted>
-  );
-}
+  ) : null;

@@ -326,13 +326,16 @@ describe('the tab on an entity page', () => {
   it('says where somebody may not launch, though they may elsewhere', async () => {
     await renderPages('', {
       environments: [
-        anEnvironment({ mayLaunch: false }),
+        anEnvironment({
+          mayLaunch: false,
+          launchRefusal: 'Only its owner can',
+        }),
         anEnvironment({ namespace: 'team-b' }),
       ],
       entity: { mayLaunch: false },
       pages: withEntity(PIPELINE, <EntityRunsContent />),
     });
-    expect(await screen.findByText(/To launch here, ask/)).toBeVisible();
+    expect(await screen.findByText('Only its owner can')).toBeVisible();
   });
 });
 

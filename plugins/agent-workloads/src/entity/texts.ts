@@ -13,9 +13,6 @@ export const entityMessages = {
   noPipelines: 'None',
   addPipeline: 'Add a pipeline',
   openPipeline: 'Open pipeline',
-  askOwner: 'To launch here, ask {{owner}} for permission.',
-  askAdministrator:
-    'To launch here, ask a Backstage administrator for the agentworkload.create permission.',
   remove: 'Remove',
   limits: {
     cpu: 'CPUs',

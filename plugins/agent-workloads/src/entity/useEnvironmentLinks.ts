@@ -2,7 +2,7 @@ import type { EnvironmentView } from '@agent-workloads/backstage-plugin-agent-wo
 import { useLinks } from '../shared/hooks/useLinks';
 import { useTemplateLink } from '../shared/hooks/useTemplateLink';
 
-/** Links to an environment's forms. Each is undefined if the user lacks the permission, or the app lacks the template. */
+/** Links to an environment's forms. Each is undefined if the user may not use it, or the app lacks the template. */
 export function useEnvironmentLinks(environment: EnvironmentView | undefined): {
   addLink?: string;
   changeLink?: string;

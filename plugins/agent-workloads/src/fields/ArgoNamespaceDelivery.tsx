@@ -6,6 +6,7 @@ import { type FieldProps, getLinkedValues } from './fieldProps';
 import { useReveal } from './Fold';
 import { useArgoNamespaceCheck } from './useArgoNamespaceCheck';
 import { useDerivedValue } from './useDerivedValue';
+import { RefText } from '../shared/components/RefText';
 
 /**
  * The standard choice, but without `apply` if Backstage can't create the namespace for this user. Where the cluster
@@ -46,7 +47,11 @@ export const ArgoNamespaceDelivery = (props: FieldProps<string>) => {
       {hasBase && (
         <FormHelperText>{t('fields.namespace.baseOnlyInGit')}</FormHelperText>
       )}
-      {problem && <FormHelperText>{problem}.</FormHelperText>}
+      {problem && (
+        <FormHelperText>
+          <RefText text={`${problem}.`} />
+        </FormHelperText>
+      )}
     </>
   ) : null;
 };

@@ -19,6 +19,7 @@ import {
 } from './useExistingResource';
 import { toQuestionKey, type ValueAnswers } from './valueAnswers';
 import { ValueQuestions } from './ValueQuestions';
+import { RefText } from '../shared/components/RefText';
 
 /** Opens the form of a template with the values of the environment or pipeline in the URL. */
 export const ChangePage = () => {
@@ -35,7 +36,7 @@ export const ChangePage = () => {
           <AskAndRedirect existing={existing} />
         ) : (
           <Alert severity="warning">
-            {refusal ?? t('fields.changes.gone')}
+            <RefText text={refusal ?? t('fields.changes.gone')} />
           </Alert>
         )
       }

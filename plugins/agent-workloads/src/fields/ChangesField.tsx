@@ -24,6 +24,7 @@ import {
 import { type ChangeOptions, useChanges } from './useChanges';
 import { useDerivedValue } from './useDerivedValue';
 import { type ExistingResource, toTargetKey } from './useExistingResource';
+import { RefText } from '../shared/components/RefText';
 
 /** Whether the form was opened to change this, or to try again to create it. Typing a name never starts a change. */
 function isOpenedFor(
@@ -161,7 +162,9 @@ export const ChangesField = (
                 <Alert severity="success">{t('fields.changes.new')}</Alert>
               ) : (
                 <Alert severity="warning">
-                  {t('fields.changes.unreadable', { reason: refusal })}
+                  <RefText
+                    text={t('fields.changes.unreadable', { reason: refusal })}
+                  />
                 </Alert>
               )}
               {earlierRuns}

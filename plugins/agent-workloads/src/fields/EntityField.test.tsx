@@ -3,6 +3,7 @@ import { catalogApiRef } from '@backstage/plugin-catalog-react';
 import { catalogApiMock } from '@backstage/plugin-catalog-react/testUtils';
 import { renderInTestApp, TestApiProvider } from '@backstage/test-utils';
 import { screen } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
 import type { ComponentProps } from 'react';
 import { RecordedPortal } from '../../dev/RecordedPortal';
 import { agentWorkloadsApiRef } from '../api';
@@ -11,7 +12,11 @@ import { EntityField } from './EntityField';
 
 const Me = () => <>{useUserEntityRef()}</>;
 
-async function renderField(groups: string[], formData?: string) {
+async function renderField(
+  groups: string[],
+  formData?: string | string[],
+  changes: object = {},
+) {
   const onChange = jest.fn();
   const getBackstageIdentity = async () => ({
     type: 'user' as const,
@@ -26,6 +31,7 @@ async function renderField(groups: string[], formData?: string) {
     schema: { type: 'string', title: 'Owner' },
     uiSchema: { 'ui:options': { ownGroup: true } },
     idSchema: { $id: 'owner' },
+    ...changes,
   } as unknown as ComponentProps<typeof EntityField>;
   await renderInTestApp(
     <TestApiProvider
@@ -64,4 +70,15 @@ it('warns about a value that the catalog does not have', async () => {
   expect(
     await screen.findByText(`${B} wasn’t found in the catalog.`),
   ).toBeVisible();
+});
+
+it('offers everybody as a launcher, and keeps a service', async () => {
+  const onChange = await renderField([A], ['nightly-job'], {
+    schema: { type: 'array', title: 'Launchers' },
+    uiSchema: { 'ui:options': { everybody: true } },
+  });
+  expect(screen.getByText('the service nightly-job')).toBeVisible();
+  await userEvent.type(screen.getByRole('textbox'), 'every');
+  await userEvent.click(await screen.findByText('Every signed-in user'));
+  expect(onChange).toHaveBeenLastCalledWith(['nightly-job', '*']);
 });

@@ -13,6 +13,8 @@ import { useDerivedValue } from './useDerivedValue';
 
 type Options = {
   catalogFilter?: PeopleFilter[number];
+  /** Also offers every signed-in user, as `*`. */
+  everybody?: boolean;
   /** Starts with the group of the user. */
   ownGroup?: boolean;
   /** Starts with `agentWorkloads.defaults.approvers`. A field for one entity stays empty if there are several. */
@@ -26,6 +28,7 @@ export const EntityField = (
   const { schema, uiSchema, formData = [], onChange } = props;
   const {
     catalogFilter = {},
+    everybody,
     ownGroup,
     defaultApprovers,
   } = uiSchema['ui:options'] ?? {};
@@ -58,6 +61,7 @@ export const EntityField = (
         help={helperText}
         isInvalid={error}
         value={value}
+        withEverybody={everybody}
         filter={[catalogFilter]}
         onChange={refs =>
           onChange(schema.type === 'array' ? refs : refs.at(-1))

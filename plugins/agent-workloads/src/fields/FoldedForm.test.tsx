@@ -80,6 +80,38 @@ afterEach(() => {
 });
 
 describe('the environment template', () => {
+  it.each([
+    [false, 'show'],
+    [true, 'pullRequest'],
+  ])(
+    'tells somebody who may not apply it at once, and with a repository %s delivers by %s',
+    async (hasRepository, delivery) => {
+      const createRefusal = 'Only administrators can create environments';
+      const list = {
+        items: [],
+        incomplete: [],
+        mayCreate: false,
+        createRefusal,
+      };
+      const { created, api } = await renderTemplate('pipeline-environment', {
+        clusters: [{ ...CLUSTER, hasRepository }],
+        answers: new Map([['/environments', list]]),
+      });
+      const plan = jest.spyOn(api, 'planManifests');
+      await screen.findByText(/^Only administrators .* get the manifests/);
+      expect(screen.getByLabelText('Apply the environment now')).toBeDisabled();
+      await fill(/^Title/, 'Prices');
+      await userEvent.click(screen.getByLabelText('Our own agents'));
+      await screen.findByText('No environment in “embedded” has this name.');
+      await press('Review');
+      await press('Create');
+      expect(created).toHaveBeenCalledWith(
+        expect.objectContaining({ delivery, namespace: 'team-prices' }),
+      );
+      expect(plan).not.toHaveBeenCalled();
+    },
+  );
+
   it('says first that GitOps manages it, and leads to the manifests @exhaustive', async () => {
     const managedBy = 'the Argo CD application teams';
     const pages = readPages('pipeline-environment');

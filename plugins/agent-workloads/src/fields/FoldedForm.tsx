@@ -15,6 +15,8 @@ import { Fold, useReveal } from './Fold';
 import { type FormField, listFormFields, matchesPath } from './listFormFields';
 import { formatManagerNotice, HasManagerNoticeContext } from './managerNotice';
 import { useExistingResource } from './useExistingResource';
+import { RestrictedDelivery } from './RestrictedDelivery';
+import { useEnvironments } from '../shared/hooks/useEnvironments';
 
 type Options = FormSources & {
   heading?: string;
@@ -70,6 +72,11 @@ export const FoldedForm = (props: Props) => {
     props,
     folds.flatMap(fold => fold.fields),
   ).filter(({ path }) => !(isChanging && fixedFields.includes(path)));
+  const isEnvironment = fields.some(
+    ({ uiSchema }) => uiSchema['ui:field'] === 'AgentWorkloadNamespaceName',
+  );
+  const applyRefusal = useEnvironments({ limit: 1 }, { enabled: isEnvironment })
+    .data?.createRefusal;
   const page = { ...props, registry: usePageRegistry(props.registry) };
   const findFold = ({ path }: FormField) =>
     folds.find(fold => fold.fields.some(each => matchesPath(each, path)));
@@ -79,14 +86,23 @@ export const FoldedForm = (props: Props) => {
       <Field page={page} field={field} />
     </div>
   );
+  const renderChoice = (field: FormField) => {
+    if (isEnvironment && applyRefusal && field.path === 'delivery')
+      return (
+        <RestrictedDelivery field={field} cluster={linked.cluster}>
+          {renderInput}
+        </RestrictedDelivery>
+      );
+    return fixedFields.includes(field.path) &&
+      field.uiSchema['ui:widget'] === 'radio' ? (
+      <ExplicitChoice field={field}>{renderInput}</ExplicitChoice>
+    ) : (
+      renderInput(field)
+    );
+  };
   const renderField = (field: FormField) => (
     <div key={field.path}>
-      {fixedFields.includes(field.path) &&
-      field.uiSchema['ui:widget'] === 'radio' ? (
-        <ExplicitChoice field={field}>{renderInput}</ExplicitChoice>
-      ) : (
-        renderInput(field)
-      )}
+      {renderChoice(field)}
       {field.path === options.argoNamespaceAfter && (
         <ArgoNamespaceLink {...linked} />
       )}
@@ -101,13 +117,18 @@ export const FoldedForm = (props: Props) => {
             {heading}
           </Typography>
         )}
+        {isEnvironment && applyRefusal && (
+          <Alert severity="info" className={classes.problem}>
+            <RefText text={`${applyRefusal}. ${t('fields.withoutApplying')}`} />
+          </Alert>
+        )}
         {notice && (
           <Alert severity="warning" className={classes.problem}>
             <RefText text={notice} />
           </Alert>
         )}
         {form?.locked && isApplied(answers) && (
-          <Problem text={t('fields.changes.notYours')} />
+          <Problem text={form.refusal ?? t('fields.changes.notYours')} />
         )}
         {unfolded.filter(({ path }) => path !== basisField).map(renderField)}
         <div className={classes.folds}>
@@ -130,12 +151,12 @@ export const FoldedForm = (props: Props) => {
   );
 };
 
-function Problem({ text }: { text?: string }) {
+function Problem({ text = '' }: { text?: string }) {
   const classes = useStyles();
   useReveal(true);
   return (
     <Alert severity="error" className={classes.problem}>
-      {text}
+      <RefText text={text} />
     </Alert>
   );
 }

@@ -24,9 +24,11 @@ import {
 import { useNamespaceCheck } from './useNamespaceCheck';
 import { useReveal } from './Fold';
 import { useSuggestedName } from './useSuggestedName';
+import { RefText } from '../shared/components/RefText';
 
 export const TONES: Record<NamespaceCheck['state'], Tone> = {
   free: 'ok',
+  unused: 'idle',
   again: 'waiting',
   taken: 'failed',
   refused: 'failed',
@@ -108,13 +110,16 @@ function LiveCheck(props: FieldProps<string> & { name: string }) {
   const { state, detail = '' } = useNamespaceCheck(request) ?? {};
   // Choosing an owner repeats the check. The fold must not close meanwhile, when the user is about to correct the name.
   const hasProblem = useRef(false);
-  if (state) hasProblem.current = state !== 'free' && state !== 'unknown';
+  if (state)
+    hasProblem.current = !['free', 'unused', 'unknown'].includes(state);
   useReveal(hasProblem.current);
   const waiting = cluster ? 'checking' : 'first';
   return (
     <>
       <StatusLabel plain sentence tone={state ? TONES[state] : 'idle'}>
-        {t(`fields.namespace.${state ?? waiting}`, { cluster, detail })}
+        <RefText
+          text={t(`fields.namespace.${state ?? waiting}`, { cluster, detail })}
+        />
       </StatusLabel>
       {state === 'taken' && (
         <Link to={links.change({ cluster, namespace })}>

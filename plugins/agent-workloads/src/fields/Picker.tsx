@@ -25,7 +25,7 @@ export type PickerOptions = {
   /** Disables the picker, with a hint about which field to fill in first. */
   waitsFor?: string;
   /** Says why there are no choices, and what to do. */
-  emptyState?: { title: string; text: string };
+  emptyState?: { title: string; text: ReactNode };
   gaps?: Gap[];
   help?: string;
 };

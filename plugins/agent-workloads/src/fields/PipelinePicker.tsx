@@ -1,4 +1,5 @@
-import { useMayLaunch } from '../shared/hooks/useMayLaunch';
+import { RefText } from '../shared/components/RefText';
+import { useListedEnvironment } from '../shared/hooks/useEnvironments';
 import { filterGaps } from '../shared/format/gaps';
 import { useText } from '../shared/hooks/useText';
 import { type FieldProps, getLinkedValues } from './fieldProps';
@@ -11,7 +12,8 @@ export const PipelinePicker = (props: FieldProps<string>) => {
   const t = useText();
   const linked = getLinkedValues(props);
   const { cluster = '', namespace = '' } = linked;
-  const mayLaunch = useMayLaunch({ cluster, namespace });
+  const { mayLaunch = true, launchRefusal } =
+    useListedEnvironment({ cluster, namespace }) ?? {};
   return (
     <Picker
       {...props}
@@ -40,7 +42,7 @@ export const PipelinePicker = (props: FieldProps<string>) => {
             }
           : {
               title: t('launch.refused.here', { namespace }),
-              text: t('launch.refused.next'),
+              text: launchRefusal && <RefText text={launchRefusal} />,
             },
         gaps: namespace ? filterGaps(incomplete, linked) : [],
       })}

@@ -85,11 +85,8 @@ describe('AgentWorkloadRemoval', () => {
   });
 
   it('says that somebody may not remove the environment', async () => {
-    await renderField({});
-    expect(
-      await screen.findByText(
-        'You don’t have permission to remove this environment.',
-      ),
-    ).toBeVisible();
+    const removeRefusal = 'Only administrators can remove this environment';
+    await renderField({ removeRefusal });
+    expect(await screen.findByText(removeRefusal)).toBeVisible();
   });
 });

@@ -11,6 +11,7 @@ import {
   getTextFieldProps,
   getLinkedValues,
 } from './fieldProps';
+import { RefText } from '../shared/components/RefText';
 
 /** Lists the effects of removing the environment, and asks for its name as confirmation. */
 export const RemovalField = (props: FieldProps<string>) => {
@@ -76,8 +77,12 @@ export function listRemovalEffects(
 
 function RemovalEffects({ environment }: { environment: EnvironmentDetail }) {
   const t = useText();
-  if (!environment.content)
-    return <Alert severity="error">{t('fields.removal.refused')}</Alert>;
+  if (environment.removeRefusal)
+    return (
+      <Alert severity="error">
+        <RefText text={environment.removeRefusal} />
+      </Alert>
+    );
   const { managedBy, ...rest } = environment;
   const texts = listRemovalEffects(t, environment.namespace, rest);
   return (

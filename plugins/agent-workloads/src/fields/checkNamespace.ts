@@ -13,10 +13,11 @@ export type NamespaceCheck = {
   /**
    * `taken`: the environment exists, and this form may not overwrite it.
    * `again`: it exists, and the form is editing it or retrying its creation.
+   * `unused`: no environment has it, and the user may not ask the cluster.
    * `unknown`: the check failed. The template checks again before it changes
    * anything.
    */
-  state: 'free' | 'again' | 'taken' | 'refused' | 'unknown';
+  state: 'free' | 'unused' | 'again' | 'taken' | 'refused' | 'unknown';
   /** Title of the environment that has the name, or the message of the portal or the cluster. */
   detail?: string;
 };
@@ -84,7 +85,7 @@ export async function checkNamespace(
 ): Promise<NamespaceCheck> {
   const { cluster, namespace } = request;
   try {
-    const { items } = await api.listEnvironments({
+    const { items, mayCreate } = await api.listEnvironments({
       ...options,
       query: { cluster, namespace },
     });
@@ -93,6 +94,7 @@ export async function checkNamespace(
     );
     if (environment && !mayApplyAgain(environment, request))
       return { state: 'taken', detail: environment.title };
+    if (mayCreate === false) return { state: environment ? 'again' : 'unused' };
     const labels = {
       [LABELS.environment]: 'true',
       'pod-security.kubernetes.io/enforce': 'restricted',
@@ -106,10 +108,10 @@ export async function checkNamespace(
     return { state: isNew && !environment ? 'free' : 'again' };
   } catch (cause) {
     const message = cause instanceof Error ? cause.message : String(cause);
-    const isRefusal =
+    const isRejected =
       cause instanceof ApiError && REJECTION_STATUSES.includes(cause.status);
     return {
-      state: isRefusal ? 'refused' : 'unknown',
+      state: isRejected ? 'refused' : 'unknown',
       // Strip the manifest path, which means nothing to a user who only entered
       // a name.
       detail: message.replace(/^manifests\[0\][\w.[\]]*: /, ''),

@@ -176,6 +176,10 @@ export const entityPicker = {
           .record(z.string().or(z.array(z.string())))
           .describe('Which entities people can choose, e.g. `kind: Group`')
           .optional(),
+        everybody: z
+          .boolean()
+          .describe('Also offer every signed-in user, as `*`')
+          .optional(),
         ownGroup: z
           .boolean()
           .describe('Start with the group of the user, if there is only one')

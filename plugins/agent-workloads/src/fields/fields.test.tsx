@@ -111,13 +111,10 @@ describe('the fields of a launching template', () => {
   });
 
   it('say who may not launch in an environment', async () => {
-    const environments = [anEnvironment({ mayLaunch: false })];
+    const launchRefusal = 'Only its owner can launch here';
+    const environments = [anEnvironment({ mayLaunch: false, launchRefusal })];
     await renderForm([PAGE], { environments });
-    expect(
-      await screen.findByText(
-        'You don’t have permission to launch runs in agent-workloads-demo.',
-      ),
-    ).toBeVisible();
+    expect(await screen.findByText(launchRefusal)).toBeVisible();
   });
 });
 

@@ -36,15 +36,17 @@ export function findForbiddenChanges(
   const conflicts = listSecretConflicts(t, form, answers);
   if (conflicts.length > 0) problems.set('readSecrets', conflicts.join(' '));
   if (!isApplied(answers)) return problems;
+  const explain = (advice: string) =>
+    form.refusal ? `${form.refusal}. ${advice}` : advice;
   for (const field of form.lockedFields ?? [])
     if (!isEqual(answers[field], form.answers[field]))
-      problems.set(field, t('fields.changes.lockedField'));
+      problems.set(field, explain(t('fields.changes.lockedField')));
   for (const field of form.cappedFields ?? []) {
     const max = Number(form.answers[field]);
     if (Number(answers[field] ?? Infinity) > max)
       problems.set(
         field,
-        t('fields.changes.cappedField', { max: String(max) }),
+        explain(t('fields.changes.cappedField', { max: String(max) })),
       );
   }
   return problems;

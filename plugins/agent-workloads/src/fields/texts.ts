@@ -56,7 +56,7 @@ export const fieldMessages = {
   changes: {
     title: 'What changes',
     failed: 'Couldn’t load the current configuration',
-    refused: 'This already exists, and you don’t have permission to change it.',
+    refused: 'This already exists, and you can’t change it.',
     unreadable:
       'Backstage can’t read or apply this for you, but you can open a pull request. {{reason}}',
     networkUnchecked: 'Couldn’t check the network rules. {{reason}}',
@@ -103,8 +103,7 @@ export const fieldMessages = {
       failed:
         'Couldn’t check which runs and schedules this affects. {{reason}}',
       runs: 'These unfinished runs keep the old version, including its commands: {{names}}. Stop any that must not use it.',
-      moreRuns:
-        'Some runs that keep the old version aren’t listed. You may not have permission to see them.',
+      moreRuns: 'Some runs that keep the old version aren’t listed.',
       broken:
         'The schedule {{title}} can’t launch the new version until you edit it: {{problem}}.',
       newDefaults:
@@ -113,16 +112,12 @@ export const fieldMessages = {
         'The schedule {{title}} keeps its own value for {{names}}.',
       keptApproval: 'The schedule {{title}} keeps its own approval settings.',
       moreSchedules:
-        'Some schedules that this affects or doesn’t reach aren’t listed. You may not have permission to see them.',
+        'Some schedules that this affects or doesn’t reach aren’t listed.',
     },
-    notYours:
-      'You can’t change this. Ask a member of its owner or your platform team.',
-    lockedField:
-      'You don’t have permission to change this setting. Revert it, or ask your platform team.',
-    cappedField:
-      'You don’t have permission to raise or remove this limit. Enter at most {{max}}, or ask your platform team.',
-    forbidden:
-      'You don’t have permission for some of these changes. Revert them to continue.',
+    notYours: 'You can’t change this.',
+    lockedField: 'Revert this setting.',
+    cappedField: 'Enter at most {{max}}.',
+    forbidden: 'You can’t make some of these changes. Revert them to continue.',
     secretsTitle: 'Required Secrets',
     minio: 'MinIO no longer gets security fixes. Choose other S3 storage.',
     resized:
@@ -148,6 +143,7 @@ export const fieldMessages = {
     unread: 'Wait for the list of changes to load, or retry if it failed.',
     unconfirmed: 'Confirm that you understand the changes, or revert them.',
   },
+  withoutApplying: 'You can still get the manifests, or open a pull request.',
   repository: 'Enter the owner and the name of the repository.',
   download: {
     title: 'Download the manifests',
@@ -163,7 +159,6 @@ export const fieldMessages = {
     managed:
       'This environment is managed by {{managedBy}}, which can create it again, without its data. Delete its manifests there too.',
     failed: 'Couldn’t load what will be removed',
-    refused: 'You don’t have permission to remove this environment.',
     waiting: 'Stops these runs, which are waiting for approval: {{names}}.',
     running_one: 'Stops {{count}} active run.',
     running_other: 'Stops {{count}} active runs.',
@@ -183,6 +178,7 @@ export const fieldMessages = {
     first: 'Choose a cluster first, so the name can be checked.',
     checking: 'Checking the name in “{{cluster}}”…',
     free: 'This name is available in “{{cluster}}”.',
+    unused: 'No environment in “{{cluster}}” has this name.',
     again:
       'This namespace already exists. If you continue, the manifests are applied to it again.',
     taken:

@@ -15,6 +15,7 @@ import { useDebouncedValue } from '../shared/hooks/useDebouncedValue';
 import { useText } from '../shared/hooks/useText';
 import type { LinkedValues } from './fieldProps';
 import type { SchemaNode } from './listChanges';
+import { isRefusal } from '../shared/format/errors';
 
 /** What a template would change. */
 export interface ExistingResource {
@@ -58,8 +59,7 @@ export function useExistingResource(
         (cause): ReadResult | undefined => {
           if (cause instanceof ApiError && cause.status === 404)
             return undefined;
-          if (cause instanceof ApiError && cause.status === 403)
-            return { refusal: cause.message, uses: {} };
+          if (isRefusal(cause)) return { refusal: cause.message, uses: {} };
           throw cause;
         },
       );
@@ -125,9 +125,10 @@ async function readEnvironment(
   options: RequestOptions,
 ): Promise<ReadResult> {
   const path = { cluster, namespace };
-  const { form, content, checks, dataServices, managedBy } =
+  const { form, content, checks, dataServices, managedBy, changeRefusal } =
     await api.getEnvironment(path, options);
-  const refusal = checks.find(({ unchecked }) => unchecked)?.reason;
+  const refusal =
+    changeRefusal ?? checks.find(({ unchecked }) => unchecked)?.reason;
   return {
     form,
     uses: content ?? {},

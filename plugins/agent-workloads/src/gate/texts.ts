@@ -108,8 +108,6 @@ export const gateMessages = {
     showLess: 'Show less',
     failed: 'Couldn’t load the gate’s values and files',
     absent: 'The gate’s values and files aren’t available.',
-    forbidden:
-      'To see the gate’s values and files, you need the permission agentworkload.artifact.read. Ask a Backstage administrator.',
     required:
       'You can’t approve without seeing the gate’s values and files. You can still reject.',
     limitReached: 'Earlier steps may not have finished their work.',

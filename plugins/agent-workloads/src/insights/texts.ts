@@ -3,7 +3,8 @@ export const insightMessages = {
   failed: 'Couldn’t load the insights',
   earlier: 'Previous week',
   later: 'Next week',
-  timeZone: 'Days in {{timeZone}}. Includes only runs that you can view.',
+  timeZone:
+    'Days in {{timeZone}}. Counts the runs that you can view, except those that you see only as an approver.',
   empty: 'No activity in these 7 days',
   emptyText: 'Runs, their cost and decisions appear here.',
   uncounted:

@@ -426,7 +426,7 @@ describe('LaunchPage', () => {
     const environments = [anEnvironment({ mayLaunch: false })];
     await renderPages('', { environments });
     expect(
-      await screen.findByText('You don’t have permission to launch runs.'),
+      await screen.findByText('You can’t launch any pipeline.'),
     ).toBeInTheDocument();
     expect(screen.queryByRole('link', { name: 'Launch a run' })).toBeNull();
   });

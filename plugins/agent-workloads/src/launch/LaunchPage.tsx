@@ -10,7 +10,8 @@ import { useText } from '../shared/hooks/useText';
 import { getFormParams, parseSourceRef } from './initialForm';
 import { LaunchPanel } from './LaunchPanel';
 import { useLaunchData } from './useLaunchData';
-import { useMayLaunch } from '../shared/hooks/useMayLaunch';
+import { ButtonLink } from '../shared/components/ButtonLink';
+import { RefText } from '../shared/components/RefText';
 
 /** Launches a workload. Loads the pipelines, the user and the earlier run in the URL first. */
 export const LaunchPage = () => {
@@ -32,15 +33,6 @@ export const LaunchPage = () => {
             : { to: links.workloads(), label: t('launch.back') }
         }
       />
-      {!useMayLaunch() && (
-        <Notice
-          severity="warning"
-          gutterBottom
-          title={t('launch.refused.short')}
-        >
-          {t('launch.refused.next')}
-        </Notice>
-      )}
       <Await
         query={useLaunchData(
           source,
@@ -61,10 +53,12 @@ export const LaunchPage = () => {
             <GapNotice title={t('fields.gaps')} gaps={incomplete} />
             {source && earlier instanceof Error && (
               <Notice severity="warning" gutterBottom>
-                {t('launch.likeFailed', {
-                  name: source.name,
-                  message: earlier.message,
-                })}
+                <RefText
+                  text={t('launch.likeFailed', {
+                    name: source.name,
+                    message: earlier.message,
+                  })}
+                />
               </Notice>
             )}
             {items.some(
@@ -84,13 +78,8 @@ export const LaunchPage = () => {
                 }}
               />
             ) : (
-              <EmptyState
-                title={t('launch.pipeline.empty')}
-                text={t(
-                  items.some(each => each.isLauncher === false)
-                    ? 'launch.pipeline.restrictedText'
-                    : 'launch.pipeline.emptyText',
-                )}
+              <NoPipelines
+                isRefused={items.some(each => each.isLauncher === false)}
               />
             )}
           </>
@@ -99,3 +88,24 @@ export const LaunchPage = () => {
     </div>
   );
 };
+
+function NoPipelines({ isRefused }: { isRefused: boolean }) {
+  const t = useText();
+  const links = useLinks();
+  return isRefused ? (
+    <EmptyState
+      title={t('launch.refused.short')}
+      text={t('launch.refused.next')}
+      action={
+        <ButtonLink to={links.pipelines()} variant="contained" color="primary">
+          {t('pipelines.title')}
+        </ButtonLink>
+      }
+    />
+  ) : (
+    <EmptyState
+      title={t('launch.pipeline.empty')}
+      text={t('launch.pipeline.emptyText')}
+    />
+  );
+}

@@ -36,6 +36,7 @@ import { withTargets } from './targets';
 import { useLaunch } from './useLaunch';
 import { useLaunchDraft } from './useLaunchDraft';
 import { usePipelineChoices } from './usePipelineChoices';
+import { RefText } from '../shared/components/RefText';
 
 const useStyles = makeStyles(theme => ({
   form: {
@@ -207,7 +208,9 @@ export const LaunchPanel = (props: {
       )}
       {/* Such a form is long, so a copy also says it before its fields. */}
       {earlier && valuesProblem && (
-        <Notice severity="warning">{valuesProblem}</Notice>
+        <Notice severity="warning">
+          <RefText text={valuesProblem} />
+        </Notice>
       )}
       <DroppedValues values={dropped} />
       {pipeline?.targetParameter && (

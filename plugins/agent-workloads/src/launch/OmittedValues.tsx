@@ -5,6 +5,7 @@ import { Notice } from '../shared/components/Notice';
 import { useText } from '../shared/hooks/useText';
 import type { CopiedRun } from './copyDefaults';
 import { listOmittedParameters } from './omittedParameters';
+import { RefText } from '../shared/components/RefText';
 
 /** Says which run of a job filled in the form, and what a launch can't take over from it. */
 export const OmittedValues = (props: {
@@ -19,7 +20,12 @@ export const OmittedValues = (props: {
   if (!run.copy)
     return (
       <Notice severity="warning">
-        {t('launch.outside.failed', { name, reason: run.copyProblem ?? '' })}
+        <RefText
+          text={t('launch.outside.failed', {
+            name,
+            reason: run.copyProblem ?? '',
+          })}
+        />
       </Notice>
     );
   const { omitted, omittedSettings: settings } = run.copy;
@@ -45,7 +51,9 @@ export const OmittedValues = (props: {
       <Notice
         severity="warning"
         title={t('launch.outside.title', { name })}
-        items={items}
+        items={items.map(text => (
+          <RefText text={text} />
+        ))}
       />
       {asked.some(({ required }) => !required) && (
         <FormControlLabel

@@ -33,7 +33,11 @@ export const SourceNotices = (props: {
       {/* For a workload in the cluster, the backend names the defaults that have changed. */}
       {earlier?.archived && earlier.parametersProblem && (
         <Notice severity="warning">
-          {t('launch.defaultsNotCopied', { reason: earlier.parametersProblem })}
+          <RefText
+            text={t('launch.defaultsNotCopied', {
+              reason: earlier.parametersProblem,
+            })}
+          />
         </Notice>
       )}
       {batch?.canControl && (

@@ -9,16 +9,16 @@ export const launchMessages = {
   title: 'Launch a run',
   back: 'Back to runs',
   refused: {
-    short: 'You don’t have permission to launch runs.',
-    here: 'You don’t have permission to launch runs in {{namespace}}.',
-    next: 'Ask a Backstage administrator for the agentworkload.create permission.',
+    short: 'You can’t launch any pipeline.',
+    here: 'You can’t launch runs in {{namespace}}.',
+    next: 'Each pipeline’s page says whom to ask.',
   },
   notCopied:
     'The earlier run’s CPU and memory settings aren’t copied. This run uses the pipeline’s defaults.',
   defaultsNotCopied:
     'Parameters that the earlier run didn’t set get the pipeline’s current defaults, which may have changed since. {{reason}}',
   hiddenValues:
-    'You don’t have permission to see the values shown as ***. They stay as they are unless you replace them.',
+    'You can’t see the values shown as ***. They stay as they are unless you replace them.',
   likeFailed:
     'Couldn’t load the earlier run “{{name}}”, so the form is empty. {{message}}',
   pipeline: {
@@ -35,8 +35,6 @@ export const launchMessages = {
     changed:
       'The pipeline has changed since you opened this form. Check the parameters and approval rules, then try again. Your values are kept.',
     empty: 'No pipelines available',
-    restrictedText:
-      'You aren’t among the launchers of any pipeline. Each pipeline’s page says who can launch it.',
     emptyText:
       'Ask a platform engineer to add a pipeline, or to connect your namespace and list its WorkflowTemplates. If pipelines exist, check your permissions on the Setup page.',
     noMatch: 'No matching pipelines',

@@ -1,6 +1,5 @@
 import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Link } from '@backstage/core-components';
-import { LaunchHint } from '../entity/LaunchHint';
 import { useListedEnvironment } from '../shared/hooks/useEnvironments';
 import { Description } from '../form/Description';
 import { formatStartApproval } from '../gate/decision/formatStartApproval';
@@ -14,6 +13,7 @@ import { Notice } from '../shared/components/Notice';
 import { RefText } from '../shared/components/RefText';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
+import { formatLauncher } from '../shared/format/formatLauncher';
 
 /** What a pipeline does, whose it is, and why the user can't launch it. */
 export function PipelineSummary({ pipeline }: { pipeline: PipelineView }) {
@@ -67,36 +67,27 @@ export function PipelineSummary({ pipeline }: { pipeline: PipelineView }) {
         ]}
       />
       <PipelineContainers pipeline={pipeline} />
-      {pipeline.forPrograms ? (
-        <Muted>{t('pipelines.forPrograms')}</Muted>
-      ) : (
-        <LaunchHint environment={environment} />
+      {pipeline.forPrograms && <Muted>{t('pipelines.forPrograms')}</Muted>}
+      {problems.length > 0 && (
+        <Notice
+          severity={
+            problems.length === 1 && pipeline.isLauncher === false
+              ? 'info'
+              : 'warning'
+          }
+          items={problems.map(text => (
+            <RefText text={text} />
+          ))}
+        />
       )}
-      {(environment?.mayLaunch !== false || !pipeline.budget) &&
-        problems.length > 0 && (
-          <Notice
-            severity={
-              problems.length === 1 && pipeline.isLauncher === false
-                ? 'info'
-                : 'warning'
-            }
-            items={problems.map(text => (
-              <RefText text={text} />
-            ))}
-          />
-        )}
     </div>
   );
 }
 
 function Launchers({ launchers = [] }: PipelineView) {
   const t = useText();
-  const format = (subject: string) =>
-    /^(user|group):/.test(subject)
-      ? subject
-      : t('pipelines.launchers.service', { subject });
   const lists = launchers.map(list =>
-    list.map(format).join(t('launch.terms.or')),
+    list.map(each => formatLauncher(t, each)).join(t('launch.terms.or')),
   );
   return <RefText text={lists.join(t('pipelines.launchers.also'))} />;
 }

@@ -20,6 +20,7 @@ const anEnvironment = (namespace: string, mayLaunch = true) => ({
   title: `Team ${namespace}`,
   pipelines: [],
   mayLaunch,
+  launchRefusal: mayLaunch ? undefined : 'Only its owner can launch here',
 });
 const INVENTORY = {
   environments: [
@@ -36,7 +37,9 @@ const INVENTORY = {
 it('lists each environment with its pipelines, and leads to their budgets', async () => {
   const { container } = await renderPages('/pipelines', INVENTORY);
   const section = (name: string) => screen.findByRole('region', { name });
-  expect(await section('Team b')).toHaveTextContent('To launch here, ask');
+  expect(await section('Team b')).toHaveTextContent(
+    'Only its owner can launch here',
+  );
   expect(await section('Team c')).toHaveTextContent('No pipelines yet.');
   expect(screen.getByRole('link', { name: /^Launch:/ })).toHaveAccessibleName(
     'Launch: refunds',
@@ -133,7 +136,7 @@ describe('a pipeline with launchers', () => {
 
   it('explains an empty form', async () => {
     await renderPages('/launch', { environments: [], pipelines: [restore] });
-    expect(await screen.findByText(/aren’t among the launchers/)).toBeVisible();
+    expect(await screen.findByText(/page says whom to ask/)).toBeVisible();
   });
 
   it('tells others who can launch it', async () => {

@@ -12,6 +12,7 @@ import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { usePipelineRemoval } from './usePipelineRemoval';
+import { RefText } from '../shared/components/RefText';
 
 /** Shows what uses a pipeline, and then removes it. */
 export function RemovePipelineDialog(props: {
@@ -60,7 +61,7 @@ function RemovalPlan({
     <>
       {plan.problems.map(problem => (
         <Alert key={problem} severity="error">
-          {problem}
+          <RefText text={problem} />
         </Alert>
       ))}
       {plan.handlesRequests && (

@@ -7,7 +7,7 @@ export const pipelineMessages = {
   emptyText: 'An environment is a namespace where a team’s pipelines run.',
   none: 'No pipelines yet.',
   removed: 'The pipeline was removed. You can still read its runs.',
-  gone: 'This pipeline wasn’t found. It may have been removed, or you may not have permission to see it.',
+  gone: 'This pipeline wasn’t found. It may have been removed, or be hidden from you.',
   unlisted:
     'These runs are from the connected namespace {{namespace}}. You can’t launch this pipeline from Backstage.',
   connected: 'Connected namespace in {{cluster}}',
@@ -20,7 +20,7 @@ export const pipelineMessages = {
     unused: 'It has no schedules or unfinished runs.',
     runs: 'Unfinished runs',
     schedules: 'Schedules that will be deleted',
-    more: 'Some aren’t listed. You may not have permission to see them.',
+    more: 'Some aren’t listed.',
     batches: 'Its batches can no longer launch or retry targets.',
     requests:
       'Approval requests use this pipeline by default. New ones will fail.',
@@ -34,6 +34,7 @@ export const pipelineMessages = {
   approval: 'Approval',
   launchers: {
     title: 'Launchers',
+    everybody: 'Every signed-in user',
     service: 'the service {{subject}}',
     also: ', if also among ',
   },
@@ -68,8 +69,7 @@ export const pipelineMessages = {
   runs: {
     title: 'Runs',
     empty: 'No runs to show',
-    emptyText:
-      'This pipeline’s runs appear here, if you have permission to see them.',
+    emptyText: 'The runs of this pipeline that you can view appear here.',
     unlisted_one: 'See {{count}} more unfinished run in Runs',
     unlisted_other: 'See {{count}} more unfinished runs in Runs',
   },

@@ -7,6 +7,7 @@ import { ErrorAlert } from '../shared/components/ErrorAlert';
 import { Notice } from '../shared/components/Notice';
 import { useText } from '../shared/hooks/useText';
 import { useLeftOverAnswer } from './usePolicy';
+import { RefText } from '../shared/components/RefText';
 
 /**
  * Lists the policies of removed pipelines. If one may belong to this pipeline,
@@ -19,7 +20,7 @@ export const LeftOverPolicies = (props: {
 }) => {
   const { pipeline, policy, onSaved } = props;
   const t = useText();
-  const { leftOvers = [], mayEdit, version } = policy;
+  const { leftOvers = [], mayEdit, editRefusal, version } = policy;
   const answer = useLeftOverAnswer(pipeline, version, onSaved);
   const isBusy = answer.isPending;
   const others = leftOvers.filter(({ isAsked }) => !isAsked);
@@ -34,7 +35,7 @@ export const LeftOverPolicies = (props: {
           <Notice key={replaces} severity="warning" gutterBottom>
             {t('policy.leftOver.asked', { name: replaces })}{' '}
             {!text && t('policy.leftOver.unread')}{' '}
-            {!mayEdit && t('policy.leftOver.readOnly')}
+            {editRefusal && <RefText text={editRefusal} />}
             {mayEdit && (
               <div>
                 <Button

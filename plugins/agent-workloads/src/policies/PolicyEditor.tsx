@@ -27,6 +27,7 @@ import { UpgradeReview } from './UpgradeReview';
 import { useStoredDraft } from './useStoredDraft';
 import { useRules } from './useRules';
 import { lazyPart } from '../shared/lazy/lazyPart';
+import { RefText } from '../shared/components/RefText';
 
 // The editor is large, and few people need it.
 const RegoEditor = lazyPart(
@@ -54,7 +55,7 @@ const toDraft = ({ text, tests }: PolicyDraft): PolicyDraft => ({
 const isSame = (one: PolicyDraft, other: PolicyDraft) =>
   one.text === other.text && one.tests === other.tests;
 
-/** Shows a pipeline's policy. Users with permission can edit and test it. */
+/** Shows a pipeline's policy. Those who may govern it can edit and test it. */
 export const PolicyEditor = (props: {
   pipeline: PipelineRef;
   policy: PipelinePolicy;
@@ -188,7 +189,7 @@ export const PolicyEditor = (props: {
             <FoldedSection title={t('policy.text')} isOpen={isUnfolded}>
               <Muted as="div" className={classes.note}>
                 {t('policy.platform')} {autoApproves && t('policy.overrides')}{' '}
-                {!mayEdit && t('policy.readOnly')}
+                {saved.editRefusal && <RefText text={saved.editRefusal} />}
               </Muted>
               {renderEditor('text')}
             </FoldedSection>

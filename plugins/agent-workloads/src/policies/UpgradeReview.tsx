@@ -7,6 +7,7 @@ import { ErrorAlert } from '../shared/components/ErrorAlert';
 import { Notice } from '../shared/components/Notice';
 import { useText } from '../shared/hooks/useText';
 import { useConfirmPolicy } from './usePolicy';
+import { RefText } from '../shared/components/RefText';
 
 /** Says why a policy from before the upgrade auto-approves nothing, and lets its owner confirm it. */
 export const UpgradeReview = (props: {
@@ -14,7 +15,7 @@ export const UpgradeReview = (props: {
   policy: PipelinePolicy;
   onConfirmed(policy: PipelinePolicy): void;
 }) => {
-  const { upgradeReview, mayEdit, version } = props.policy;
+  const { upgradeReview, mayEdit, editRefusal = '', version } = props.policy;
   const t = useText();
   const confirm = useConfirmPolicy(props.pipeline, props.onConfirmed);
   if (!upgradeReview)
@@ -37,7 +38,7 @@ export const UpgradeReview = (props: {
           </li>
         ))}
       </ul>
-      {t(`policy.upgrade.${mayEdit ? advice : 'readOnly'}`)}
+      {mayEdit ? t(`policy.upgrade.${advice}`) : <RefText text={editRefusal} />}
       {canConfirm && (
         <div style={{ marginTop: 8 }}>
           <Button

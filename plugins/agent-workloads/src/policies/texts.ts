@@ -6,8 +6,6 @@ export const policyMessages = {
   platform: 'The platform’s policy also applies. This one can be stricter.',
   overrides:
     'Its auto-approval rules can override the platform only within the platform’s limits, and only at gates that open later.',
-  readOnly:
-    'This policy is read-only for you. Editing needs the agentworkload.pipeline.govern permission.',
   problem: 'No run of this pipeline can be approved',
   warnings: 'Parts of this policy fail or have no effect',
   savedWithWarnings:
@@ -28,8 +26,6 @@ export const policyMessages = {
       'Correct the policy below, and save it. If it comes from Git, correct it there.',
     correctOrConfirm:
       'Correct the policy below, or in Git if it comes from there. If it means what you want as it is, confirm it.',
-    readOnly:
-      'Correcting or confirming it needs the agentworkload.pipeline.govern permission.',
     confirm: 'Confirm this policy',
     confirmed: 'Confirmed. Open gates are evaluated again in a moment.',
     failed: 'Couldn’t confirm the policy',
@@ -38,7 +34,6 @@ export const policyMessages = {
     asked:
       'The policy {{name}}.rego belongs to a pipeline that no longer exists. Should it apply to this one? Until someone answers, every gate needs approval.',
     unread: 'Its source can’t be read.',
-    readOnly: 'Answering needs the agentworkload.pipeline.govern permission.',
     use: 'Use it here',
     refuse: 'Not for this pipeline',
     named:

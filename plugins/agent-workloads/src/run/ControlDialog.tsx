@@ -30,6 +30,7 @@ import { useText } from '../shared/hooks/useText';
 import { useSubmitAttempts } from '../form/useSubmitAttempts';
 import { YamlSnippet } from '../shared/components/YamlSnippet';
 import { toHeadline } from '../shared/format/headline';
+import { RefText } from '../shared/components/RefText';
 
 type Outcome = {
   key: string;
@@ -192,7 +193,7 @@ export const ControlDialog = (props: {
         {outcomes.map(each => (
           <Notice key={each.key} severity={each.severity}>
             {runs.length > 1 && <strong>{each.name}: </strong>}
-            {each.text}
+            <RefText text={each.text} />
           </Notice>
         ))}
       </div>

@@ -17,7 +17,7 @@ import {
 } from './controls';
 import { CONTROL_ACTIONS, type ControlAction } from './controlActions';
 import { StopDialog } from '../stop/StopDialog';
-import { useStops } from '../stop/useStops';
+import { RefText } from '../shared/components/RefText';
 
 const [runAgainAction, ...otherActions] = CONTROL_ACTIONS;
 
@@ -39,7 +39,7 @@ export const ControlMenu = (props: {
   const t = useText();
   const classes = useStyles();
   const [anchor, setAnchor] = useState<HTMLElement>();
-  const canStop = useStops().data?.canStop && !workload.connection?.readOnly;
+  const stopScope = workload.controls?.emergencyStopScope;
   const [isStopping, setStopping] = useState(false);
   const isGateless = useIsGateless([workload])(workload);
   const close = () => setAnchor(undefined);
@@ -59,7 +59,13 @@ export const ControlMenu = (props: {
       >
         <ListItemText
           primary={t(`control.${action}`)}
-          secondary={refusal ?? t(getEffectText(workload, action, isGateless))}
+          secondary={
+            refusal ? (
+              <RefText withoutLinks text={refusal} />
+            ) : (
+              t(getEffectText(workload, action, isGateless))
+            )
+          }
         />
       </MenuItem>
     );
@@ -90,11 +96,14 @@ export const ControlMenu = (props: {
             aria-disabled
             className={`${classes.item} ${classes.refused}`}
           >
-            <ListItemText primary={t('control.copy')} secondary={copyRefusal} />
+            <ListItemText
+              primary={t('control.copy')}
+              secondary={<RefText withoutLinks text={copyRefusal} />}
+            />
           </MenuItem>
         )}
         {otherActions.map(renderItem)}
-        {canStop && (
+        {stopScope && (
           <MenuItem
             className={classes.item}
             onClick={() => {
@@ -110,7 +119,11 @@ export const ControlMenu = (props: {
         )}
       </Menu>
       {isStopping && (
-        <StopDialog target={workload} onClose={() => setStopping(false)} />
+        <StopDialog
+          target={workload}
+          widestScope={stopScope}
+          onClose={() => setStopping(false)}
+        />
       )}
     </>
   );

@@ -18,6 +18,7 @@ import { getShownState } from '../shared/theme/tone';
 import type { AttemptProps } from './AttemptProps';
 import { LinkedText } from './LinkedText';
 import { splitWebAddresses } from './splitWebAddresses';
+import { RefText } from '../shared/components/RefText';
 
 type Outputs = NonNullable<AttemptView['outputs']>;
 
@@ -89,7 +90,7 @@ export const OutputsSection = (
     ),
     hasAnswer && !files && error && !view?.outputsProblem && (
       <Muted key="error" as="div">
-        {t('workload.artifacts.failed')}: {error.message}
+        {t('workload.artifacts.failed')}: <RefText text={error.message} />
       </Muted>
     ),
     showsOutputs && view.outputs && (
@@ -108,7 +109,7 @@ export const OutputsSection = (
       ),
     showsOutputs && view.outputsProblem && (
       <Muted key="problem" as="div">
-        {view.outputsProblem}
+        <RefText text={view.outputsProblem} />
       </Muted>
     ),
   ].filter(Boolean);

@@ -37,7 +37,7 @@ export const RunAgainChecks = ({ run }: { run: WorkloadSummary }) => {
       )}
       {error && (
         <Notice severity="warning" title={t('control.runAgainPreview.failed')}>
-          {error.message}
+          <RefText text={error.message} />
         </Notice>
       )}
       <NewerRunsNotices workload={run} found={data} isInDialog />

@@ -14,6 +14,7 @@ const RUNNING = { phase: 'Running', state: 'Running' } as const;
 function mockSteps(
   phases: Record<string, NodeView['phase']>,
   changes: Record<string, Partial<NodeView>> = {},
+  parametersProblem?: string,
 ) {
   const containers = [
     { name: 'main', image: 'node:22' },
@@ -31,11 +32,14 @@ function mockSteps(
       ...changes[id],
     }),
   );
-  jest
-    .spyOn(RecordedPortal.prototype, 'getAttempt')
-    .mockResolvedValue(
-      anAttempt(Date.now(), { ...RUNNING, nodes, workflowName: 'deploy-1' }),
-    );
+  jest.spyOn(RecordedPortal.prototype, 'getAttempt').mockResolvedValue(
+    anAttempt(Date.now(), {
+      ...RUNNING,
+      nodes,
+      workflowName: 'deploy-1',
+      parametersProblem,
+    }),
+  );
 }
 
 async function renderJob(tab: string, change: Partial<WorkloadDetail> = {}) {
@@ -142,14 +146,15 @@ it('shows the pod and the error of the selected try, without the outputs of the 
   expect(screen.queryByText('4711')).toBeNull();
 });
 
-it("says that a step's values are hidden", async () => {
+it("says who can read a step's hidden values", async () => {
   mockSteps(
     { build: 'Running' },
     { build: { startedAt: '2027-01-01T10:00:00Z' } },
+    'Only group:default/platform can read these values',
   );
   await renderJob('overview');
   const panel = await screen.findByRole('region', { name: 'build' });
-  expect(panel).toHaveTextContent('you need the agentworkload.artifact.read');
+  expect(panel).toHaveTextContent(/Only \S*platform can read these values/);
 });
 
 it('shows the pod, images and containers of a single step, without buttons for a graph', async () => {

@@ -4,8 +4,6 @@ export const workloadMessages = {
   failed: 'Couldn’t load this run',
   gone: 'There is no run “{{name}}” here',
   goneRun: 'This run of “{{name}}” no longer exists',
-  goneText:
-    'It may have been deleted, or you may not have permission to see it.',
   tab: {
     label: 'Run tabs',
     overview: 'Overview',
@@ -162,8 +160,6 @@ export const workloadMessages = {
     inputs: 'This step’s values',
     outputs: 'This step’s outputs',
     lastTryOutputs: 'Outputs are shown only for the last try.',
-    hiddenValues:
-      'To see this step’s values and outputs, you need the agentworkload.artifact.read permission.',
     retry: 'Try {{number}}',
     retryAfter: 'Try {{number}} · last: {{problem}}',
     waits: 'This step needs no approval. It waits to be resumed in Argo.',

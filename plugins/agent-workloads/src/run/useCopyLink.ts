@@ -1,7 +1,4 @@
-import {
-  ApiError,
-  type WorkloadDetail,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getPipelineRef } from '../shared/getPipelineRef';
 import { getAttemptParam, useLinks } from '../shared/hooks/useLinks';
 import { useMayLaunch } from '../shared/hooks/useMayLaunch';
@@ -9,6 +6,7 @@ import { toPipelineQuery, usePipelines } from '../shared/hooks/usePipelines';
 import { useText } from '../shared/hooks/useText';
 import { useAttempt } from '../shared/hooks/useWorkload';
 import { isJob } from '../shared/isJob';
+import { isRefusal } from '../shared/format/errors';
 
 /** The launch form with a run's values, or why the user can't launch a job's template. Neither while that loads. */
 export function useCopyLink(
@@ -36,12 +34,11 @@ export function useCopyLink(
     ({ kind }) => kind === workload.pipeline.kind,
   );
   // After any other error, the form tries again and explains it.
-  const isHidden = data
-    ? !pipeline && data.incomplete.length === 0
-    : error instanceof ApiError && error.status === 403;
-  const problem = view.copyProblem ?? pipeline?.problems[0];
+  const problem =
+    view.copyProblem ??
+    (isRefusal(error) ? error.message : pipeline?.problems[0]);
   if (problem) return { refusal: `${problem}.` };
-  if (isHidden)
+  if (!pipeline && data?.incomplete.length === 0)
     return {
       refusal: t('launch.refused.here', { namespace: workload.namespace }),
     };

@@ -197,7 +197,11 @@ function Values({ cron }: Pick<Props, 'cron'>) {
             ) : (
               !parametersProblem && t('schedule.cron.one.noValues')
             )}
-            {parametersProblem && <Muted as="div">{parametersProblem}</Muted>}
+            {parametersProblem && (
+              <Muted as="div">
+                <RefText text={parametersProblem} />
+              </Muted>
+            )}
           </>
         )}
       </Await>

@@ -67,9 +67,11 @@ export const ScheduleControls = ({ schedule }: { schedule: ScheduleView }) => {
         permission =>
           refusals[permission] && (
             <Muted as="div" key={permission} id={`${id}${permission}`}>
-              {t(`schedule.refused.${permission}`, {
-                reason: refusals[permission],
-              })}
+              <RefText
+                text={t(`schedule.refused.${permission}`, {
+                  reason: refusals[permission],
+                })}
+              />
             </Muted>
           ),
       )}

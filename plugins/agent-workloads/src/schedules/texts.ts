@@ -91,7 +91,7 @@ export const scheduleMessages = {
       launch: 'Launch its template instead, and enter this job’s values',
       copy: 'Run its last run again instead',
       goneText:
-        'It may have been deleted, or you may lack permission. A CronWorkflow also needs showAllRuns in its namespace’s connection. The job’s recorded runs are below.',
+        'It may have been deleted, or be hidden from you. A CronWorkflow also needs showAllRuns in its namespace’s connection. The job’s recorded runs are below.',
       Suspended: 'It’s suspended. Argo starts no runs until it’s resumed.',
       Stopped: 'Its stopStrategy has applied, so Argo starts no more runs.',
       nextUnknown:

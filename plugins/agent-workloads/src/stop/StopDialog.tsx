@@ -7,7 +7,8 @@ import type { EmergencyStop } from '@agent-workloads/backstage-plugin-agent-work
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { useText } from '../shared/hooks/useText';
 import { ScopePicker } from './ScopePicker';
-import { type StopTarget, useStopControl } from './useStops';
+import { type StopTarget, useStopControl, useStops } from './useStops';
+import { useScopeOptions } from './useScopeOptions';
 
 const KINDS = ['everything', 'environment', 'pipeline'] as const;
 type Kind = (typeof KINDS)[number];
@@ -19,17 +20,31 @@ function toScope(path: string): EmergencyStop['scope'] {
   return { cluster, namespace, pipeline };
 }
 
-/** Asks what to stop and why. With a target, its pipeline is preselected. */
+/** Asks what to stop and why. It offers only the scopes that the user may stop. With a target, its pipeline is preselected. */
 export const StopDialog = ({
   target,
+  widestScope,
   onClose,
 }: {
   target?: StopTarget;
+  /** How much the user may stop around the target. */
+  widestScope?: 'namespace' | 'pipeline';
   onClose(): void;
 }) => {
   const t = useText();
   const control = useStopControl();
-  const [kind, setKind] = useState<Kind>(target ? 'pipeline' : 'everything');
+  const namespaces = useScopeOptions('environment').first;
+  const isOffered = {
+    everything: useStops().data?.canStopAll,
+    // After an error, the picker says what failed.
+    environment: widestScope
+      ? widestScope === 'namespace'
+      : namespaces.data?.items.length !== 0,
+    pipeline: true,
+  };
+  const kinds = KINDS.filter(each => isOffered[each]);
+  const [chosen, setKind] = useState<Kind | undefined>(target && 'pipeline');
+  const kind = kinds.find(each => each === chosen) ?? kinds[0] ?? 'pipeline';
   const [reason, setReason] = useState('');
   const [paths, setPaths] = useState({
     everything: '',
@@ -52,7 +67,7 @@ export const StopDialog = ({
       onClose={onClose}
     >
       <RadioGroup row aria-label={t('stop.what')} value={kind}>
-        {KINDS.map(each => (
+        {kinds.map(each => (
           <FormControlLabel
             key={each}
             value={each}

@@ -16,6 +16,7 @@ import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { formatScope } from './formatScope';
 import { ReleaseDialog } from './ReleaseDialog';
+import { RefText } from '../shared/components/RefText';
 
 const MAX_SHOWN = 3;
 
@@ -27,7 +28,7 @@ const useStyles = makeStyles(theme => ({
   },
 }));
 
-/** Who stopped what and why, what is still running, and the way to release it. */
+/** Who stopped what and why, what is still running, and how or by whom it can be released. */
 export const StopNotice = ({ stop }: { stop: EmergencyStop }) => {
   const { state, remainingPods, releasedBy, releasedAt } = stop;
   const t = useText();
@@ -77,6 +78,11 @@ export const StopNotice = ({ stop }: { stop: EmergencyStop }) => {
         >
           {notStopped.slice(MAX_SHOWN)}
         </LazyDetails>
+      )}
+      {stop.releaseRefusal && (
+        <div>
+          <RefText text={stop.releaseRefusal} />
+        </div>
       )}
       {!isReleased && stop.canRelease && <StopActions stop={stop} />}
     </Notice>

@@ -54,7 +54,13 @@ function render(
 ) {
   const answers = new Map(
     Object.entries({
-      '/emergency-stops': { items: [], problems: [], canStop: true, ...list },
+      '/emergency-stops': {
+        items: [],
+        problems: [],
+        canStop: true,
+        canStopAll: true,
+        ...list,
+      },
       ...others,
     }),
   );
@@ -91,13 +97,33 @@ it('stops everything only with a reason, and says what it leaves running', async
   ]);
 });
 
+it('offers a team only what it may stop', async () => {
+  const environments = jest.spyOn(RecordedPortal.prototype, 'listEnvironments');
+  const pipelines = jest.spyOn(RecordedPortal.prototype, 'listPipelines');
+  const withQuery = (query: object) =>
+    expect.objectContaining({ query: expect.objectContaining(query) });
+  await render('', { canStopAll: false });
+  await press('Emergency stop');
+  expect(await findButton('Stop namespace')).toBeDisabled();
+  expect(screen.queryByLabelText('Everything')).toBeNull();
+  await userEvent.click(screen.getByLabelText('One pipeline'));
+  expect(environments).toHaveBeenCalledWith(withQuery({ mayStop: true }));
+  for (const mayStop of ['namespace', 'pipeline'])
+    expect(pipelines).toHaveBeenCalledWith(withQuery({ mayStop }));
+});
+
 it('preselects the pipeline in the menu of a run, and shows a refusal', async () => {
   const create = jest
     .spyOn(RecordedPortal.prototype, 'createEmergencyStop')
     .mockRejectedValue(new ApiError(403, 'You need the permission'));
-  await render(RUN_PATH, {});
+  const controls = { ...RUN.controls, emergencyStopScope: 'pipeline' };
+  const run = { [`/workloads${RUN_PATH}`]: { ...RUN, controls } };
+  await render(RUN_PATH, { canStopAll: false }, run);
   await press('More actions');
   await userEvent.click(await screen.findByText('Emergency stop'));
+  expect(screen.getAllByRole('radio')).toEqual([
+    screen.getByLabelText('One pipeline'),
+  ]);
   await userEvent.click(screen.getByLabelText(/Reason/));
   await userEvent.paste('Loop');
   await press('Stop pipeline');
@@ -119,6 +145,7 @@ it('tells others what is still running, without offering to stop or release', as
     state: 'Draining',
     remainingPods: 2,
     canRelease: false,
+    releaseRefusal: 'Only group:default/platform can release this stop',
     notStopped: [{ message: 'A template is running.', taskId: 't1' }],
   });
   await render('', {
@@ -129,6 +156,7 @@ it('tells others what is still running, without offering to stop or release', as
   const banner = await findBanner();
   expect(banner).toHaveTextContent(/rita stopped it .*: It refunds twice/);
   expect(banner).toHaveTextContent('Draining: 2 pods remaining.');
+  expect(banner).toHaveTextContent(/Only \S*platform can release this stop/);
   expect(
     within(banner).getByRole('link', { name: 'Open the task' }),
   ).toHaveAttribute('href', '/create/tasks/t1');

@@ -1,6 +1,6 @@
 export const stopMessages = {
   action: 'Emergency stop',
-  hint: 'Stops this pipeline, its namespace or everything.',
+  hint: 'Ends all runs of this pipeline, or more, and blocks new ones.',
   what: 'What to stop',
   kind: {
     everything: 'Everything',
@@ -54,7 +54,7 @@ export const stopMessages = {
         'A client notices this only if it reads its request again, as a template task does at Retry. Whatever it has done stays done. This can’t be undone.',
     },
     empty: 'No approval is waiting to reach its client.',
-    hidden: 'You don’t have permission to view {{number}} of them.',
+    hidden: 'You can’t view {{number}} of them.',
     failed: 'Couldn’t load the held approvals',
     request: 'Request',
     requester: 'Requester',

@@ -23,7 +23,7 @@ const SEARCHES = {
 
 export type ScopeKind = keyof typeof SEARCHES;
 
-/** The first namespaces or pipelines that a stop can cover, and a search for the others. */
+/** The first namespaces or pipelines that the user may stop, and a search for the others. */
 export function useScopeOptions(kind: ScopeKind): {
   first: ServerQuery<OptionPage<PickerOption>>;
   search: OptionSearch<PickerOption>;
@@ -42,8 +42,15 @@ async function searchNamespaces(
   options: RequestOptions,
 ): Promise<OptionPage<PickerOption>> {
   const [environments, { items, hasMore }] = await Promise.all([
-    api.listEnvironments({ ...options, query: { text, limit: MAX_OPTIONS } }),
-    searchPipelines(api, { connected: true, text }, options),
+    api.listEnvironments({
+      ...options,
+      query: { text, mayStop: true, limit: MAX_OPTIONS },
+    }),
+    searchPipelines(
+      api,
+      { connected: true, mayStop: 'namespace', text },
+      options,
+    ),
   ]);
   const namespaces = [...environments.items, ...items].map(toNamespaceOption);
   const distinct = new Map(namespaces.map(each => [each.value, each]));
@@ -58,7 +65,11 @@ async function searchPipelineScopes(
   text: string,
   options: RequestOptions,
 ): Promise<OptionPage<PickerOption>> {
-  const { items, hasMore } = await searchPipelines(api, { text }, options);
+  const { items, hasMore } = await searchPipelines(
+    api,
+    { text, mayStop: 'pipeline' },
+    options,
+  );
   return {
     items: items.map(pipeline => {
       const { value, label } = toNamespaceOption(pipeline);

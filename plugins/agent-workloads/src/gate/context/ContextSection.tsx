@@ -1,6 +1,5 @@
 import { Link } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
-import { ApiError } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Artifact } from '../../files/artifacts';
 import { Await } from '../../shared/components/Await';
 import { ButtonRow } from '../../shared/components/ButtonRow';
@@ -46,27 +45,21 @@ export const ContextSection = (props: Props) => {
   const next = isOpen ? suspend?.next : undefined;
   const t = useText();
   const classes = useStyles();
-  const isForbidden =
-    dossier.error instanceof ApiError && dossier.error.status === 403;
   return (
     <div className={classes.root}>
-      {isForbidden && !dossier.data ? (
-        <Notice severity="warning">{t('gate.context.forbidden')}</Notice>
-      ) : (
-        <Await
-          query={dossier}
-          errorTitle={t('gate.context.failed')}
-          skeleton={160}
-        >
-          {({ context }) =>
-            context ? (
-              <Content {...props} context={context} />
-            ) : (
-              <Notice severity="warning">{t('gate.context.absent')}</Notice>
-            )
-          }
-        </Await>
-      )}
+      <Await
+        query={dossier}
+        errorTitle={t('gate.context.failed')}
+        skeleton={160}
+      >
+        {({ context }) =>
+          context ? (
+            <Content {...props} context={context} />
+          ) : (
+            <Notice severity="warning">{t('gate.context.absent')}</Notice>
+          )
+        }
+      </Await>
       {next && !dossier.data && dossier.error && (
         <NextSteps
           next={next}

@@ -6,6 +6,7 @@ import type {
 import { Muted } from '../../shared/components/Muted';
 import { useText } from '../../shared/hooks/useText';
 import { SHOWN_RUN_VALUES, ValueList } from './ValueList';
+import { RefText } from '../../shared/components/RefText';
 
 /** The values that an attempt runs with, including defaults. */
 export const RunValues = (props: {
@@ -32,7 +33,11 @@ export const RunValues = (props: {
           isUnfolded={isUnfolded}
         />
       )}
-      {parametersProblem && <Muted as="div">{parametersProblem}</Muted>}
+      {parametersProblem && (
+        <Muted as="div">
+          <RefText text={parametersProblem} />
+        </Muted>
+      )}
     </Frame>
   );
 };

@@ -236,7 +236,7 @@ describe('a gate without a proposal', () => {
   });
 
   it.each([
-    [403, /you need the permission agentworkload.artifact.read/],
+    [403, /^Refused$/],
     [409, /Couldn’t load the gate’s values and files/],
   ])('can only be rejected after the answer %i', async (status, text) => {
     jest

@@ -24,6 +24,8 @@ import { LogView } from './LogView';
 import { SearchField } from '../../shared/components/SearchField';
 import { useIsNarrow } from '../../shared/hooks/useIsNarrow';
 import { useText } from '../../shared/hooks/useText';
+import { RefText } from '../../shared/components/RefText';
+import { isRefusal } from '../../shared/format/errors';
 
 /** Enough for most error messages. */
 const CAUSE_LINES = 40;
@@ -187,6 +189,12 @@ export const LogPanel = (
       </div>
     </ControlBar>
   );
+  if (isRefusal(error))
+    return (
+      <Muted as="div" role="status" className={classes.note}>
+        <RefText text={error.message} />
+      </Muted>
+    );
   return (
     <>
       {cause && !failure?.includes(cause) && (

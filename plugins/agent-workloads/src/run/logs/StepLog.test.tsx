@@ -65,6 +65,21 @@ it('shows the log of the step that ended the run, with readable JSON', async () 
   await expectNoA11yProblems(screen.getByRole('tabpanel'));
 });
 
+it('says who can read a log, without offering to search or download it', async () => {
+  mockLogs([aStep('build')], {}).mockImplementation(async function* refuse() {
+    yield '';
+    throw new ApiError(403, 'Only group:default/platform can read these logs');
+  });
+  await renderPages(`${RUN}/logs`);
+  const refusal = await screen.findByText('Only can read these logs');
+  expect(within(refusal).getByRole('link')).toHaveAttribute(
+    'href',
+    '/catalog/default/group/platform',
+  );
+  expect(screen.queryByRole('button', { name: /Download/ })).toBeNull();
+  expect(screen.queryByRole('searchbox')).toBeNull();
+});
+
 it('opens a step that ran after another tab loaded the steps', async () => {
   const logs = { propose: 'proposed\n', pay: 'paid\n' };
   mockLogs([aStep('propose')], logs);

@@ -17,6 +17,8 @@ import { useLinks } from '../../shared/hooks/useLinks';
 import { useShowMore } from '../../shared/hooks/useShowMore';
 import { useText } from '../../shared/hooks/useText';
 import type { AttemptProps } from '../AttemptProps';
+import { RefText } from '../../shared/components/RefText';
+import { useAttempt } from '../../shared/hooks/useWorkload';
 
 const FIRST_FILES = 8;
 const PAGE_SIZE = 100;
@@ -119,7 +121,7 @@ export const StepFacts = (
         ]}
       />
       {hidesValues ? (
-        <Muted as="p">{t('workload.node.hiddenValues')}</Muted>
+        <HiddenValues {...props} />
       ) : (
         <div className={classes.columns}>
           <Rows title={t('workload.node.inputs')} rows={toRows(step.inputs)} />
@@ -129,6 +131,15 @@ export const StepFacts = (
     </div>
   );
 };
+
+function HiddenValues({ workload, attempt }: Props) {
+  const refusal = useAttempt(workload, attempt).data?.parametersProblem;
+  return refusal ? (
+    <Muted as="p">
+      <RefText text={refusal} />
+    </Muted>
+  ) : null;
+}
 
 function OutputsWithFiles({ workload, attempt, step }: Props) {
   const t = useText();
@@ -163,7 +174,7 @@ function OutputsWithFiles({ workload, attempt, step }: Props) {
     >
       {error ? (
         <Muted as="div">
-          {t('workload.artifacts.failed')}: {error.message}
+          {t('workload.artifacts.failed')}: <RefText text={error.message} />
         </Muted>
       ) : (
         moreButton

@@ -25,7 +25,7 @@ import { PlainState } from './PlainState';
 import { StepDuration } from './StepDuration';
 import { useRowStyles } from './stepRows';
 import { useRunValues } from './useRunValues';
-import { QuotingText } from '../../shared/components/RefText';
+import { QuotingText, RefText } from '../../shared/components/RefText';
 import { spellOutHidden } from '../../shared/format/hiddenCharacters';
 import { useText } from '../../shared/hooks/useText';
 
@@ -161,8 +161,8 @@ function Table(props: { shown: Side; other: Side }) {
       {(values.problem ?? others.problem) && (
         <Row
           name={t('workload.timeline.notCompared')}
-          shown={values.problem}
-          other={others.problem}
+          shown={values.problem && <RefText text={values.problem} />}
+          other={others.problem && <RefText text={others.problem} />}
           difference=""
         />
       )}

@@ -6,6 +6,9 @@ import { NotFound } from './NotFound';
 import type { ServerQuery } from '../hooks/useServerQuery';
 import { useStaleNotice } from '../hooks/useStaleNotice';
 import { useText } from '../hooks/useText';
+import { RefText } from './RefText';
+import { Notice } from './Notice';
+import { isRefusal } from '../format/errors';
 
 type Props<T> = {
   query: ServerQuery<T>;
@@ -14,11 +17,11 @@ type Props<T> = {
   /** The loading placeholder, or its height in pixels. */
   skeleton: ReactNode;
   /** Shown instead of the error for a 404 response. */
-  notFound?: Omit<ComponentProps<typeof NotFound>, 'onRetry'>;
+  notFound?: Omit<ComponentProps<typeof NotFound>, 'reason' | 'onRetry'>;
   children: (data: T) => ReactNode;
 };
 
-/** Shows a skeleton while loading, then the data or the error. */
+/** Shows a skeleton while loading, then the data, the refusal or the error. */
 export function Await<T>(props: Props<T>) {
   const { query, errorTitle, skeleton, notFound, children } = props;
   const t = useText();
@@ -29,7 +32,15 @@ export function Await<T>(props: Props<T>) {
   );
   if (data === undefined) {
     if (notFound && error instanceof ApiError && error.status === 404)
-      return <NotFound {...notFound} onRetry={refetch} />;
+      return (
+        <NotFound {...notFound} reason={error.message} onRetry={refetch} />
+      );
+    if (isRefusal(error))
+      return (
+        <Notice severity="info">
+          <RefText text={error.message} />
+        </Notice>
+      );
     return error ? (
       <ErrorAlert title={errorTitle} error={error} onRetry={refetch} />
     ) : (

@@ -16,7 +16,7 @@ const useStyles = makeStyles(theme => ({
 /** An empty state: says why there is nothing and what to do next. */
 export const EmptyState = (props: {
   title: string;
-  text: string;
+  text: ReactNode;
   action?: ReactNode;
 }) => {
   const classes = useStyles();

@@ -1,8 +1,9 @@
 import { forwardRef } from 'react';
 import Button from '@material-ui/core/Button';
-import { isSignedOut } from '../format/errors';
+import { isRefusal, isSignedOut } from '../format/errors';
 import { useText } from '../hooks/useText';
 import { type NoticeProps, Notice } from './Notice';
+import { RefText } from './RefText';
 
 /** Says what failed, why, and what to do next. */
 export const ErrorAlert = forwardRef<
@@ -25,7 +26,7 @@ export const ErrorAlert = forwardRef<
         )
       }
     >
-      {error.message}
+      {isRefusal(error) ? <RefText text={error.message} /> : error.message}
       {isSignedOut(error) && (
         <div>
           {/* In a new tab, because a reload would forget what the user typed. */}

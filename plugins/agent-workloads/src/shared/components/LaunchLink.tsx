@@ -6,6 +6,8 @@ import { ButtonLink } from './ButtonLink';
 import { useText } from '../hooks/useText';
 import { ButtonRow } from './ButtonRow';
 import { Muted } from './Muted';
+import { RefText } from './RefText';
+import { useListedEnvironment } from '../hooks/useEnvironments';
 
 /** A link to the launch page, or the reason why the user can't launch. Nothing if there are no pipelines. */
 export const LaunchLink = (props: {
@@ -17,6 +19,7 @@ export const LaunchLink = (props: {
   const t = useText();
   const reason = useId();
   const mayLaunch = useMayLaunch(environmentRef);
+  const refusal = useListedEnvironment(environmentRef)?.launchRefusal;
   if (useHasNoPipelines()) return null;
   if (mayLaunch) {
     return (
@@ -28,9 +31,7 @@ export const LaunchLink = (props: {
   return (
     <ButtonRow>
       <Muted id={reason}>
-        {environmentRef
-          ? t('launch.refused.here', { namespace: environmentRef.namespace })
-          : t('launch.refused.short')}
+        <RefText text={refusal ?? t('launch.refused.short')} />
       </Muted>
       <Button disabled variant="contained" aria-describedby={reason}>
         {t('list.launch')}

@@ -1,6 +1,10 @@
 import { screen } from '@testing-library/react';
+import { ApiError } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { aWorkload } from '../../../dev/examples';
 import { renderPages } from '../../__testUtils__';
+import { RecordedPortal } from '../../../dev/RecordedPortal';
+
+afterEach(() => jest.restoreAllMocks());
 
 const PLACE = '/embedded/agent-workloads-demo';
 
@@ -28,7 +32,10 @@ it.each([
   },
 );
 
-it('opens no run that only has a similar name', async () => {
+it('opens no run that only has a similar name, and says whom to ask', async () => {
+  jest
+    .spyOn(RecordedPortal.prototype, 'getWorkload')
+    .mockRejectedValue(new ApiError(404, 'Ask group:default/platform'));
   await renderPages(`${PLACE}/competitor-1`);
-  expect(await screen.findByText(/^It may have been deleted/)).toBeVisible();
+  expect(await screen.findByText('Ask')).toHaveTextContent(/^Ask \S*platform$/);
 });

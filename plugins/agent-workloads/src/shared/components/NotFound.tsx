@@ -9,11 +9,14 @@ import { RunSkeleton } from './RunSkeleton';
 import { TabTitle } from './TabTitle';
 import { useText } from '../hooks/useText';
 import { useWorkflowRedirect } from '../hooks/useWorkflowRedirect';
+import { RefText } from './RefText';
 
 /** Opens the run that has this name in Argo. Otherwise, says that there is no such run, and offers the list and another try. */
 export const NotFound = (props: {
   resource: WorkloadRef;
   title: string;
+  /** The backend's message, which says whom to ask. */
+  reason: string;
   list: BackLink;
   onRetry(): void;
 }) => {
@@ -36,7 +39,7 @@ export const NotFound = (props: {
       <TabTitle>{props.resource.name}</TabTitle>
       <EmptyState
         title={props.title}
-        text={t('workload.goneText')}
+        text={<RefText text={props.reason} />}
         action={
           <div>
             <ButtonLink to={to} variant="contained" color="primary">

@@ -6,6 +6,8 @@ import Autocomplete from '@material-ui/lab/Autocomplete';
 import { usePeople } from '../hooks/usePeople';
 import type { PeopleFilter } from '../format/people';
 import { useText } from '../hooks/useText';
+import { RefText } from './RefText';
+import { EVERYBODY, formatLauncher } from '../format/formatLauncher';
 
 /** Selects users and groups of the catalog. */
 export const PeoplePicker = (props: {
@@ -20,6 +22,8 @@ export const PeoplePicker = (props: {
   filter: PeopleFilter;
   /** Refs that nobody can choose. */
   excludedRefs?: readonly string[];
+  /** Also offers `*`, for every signed-in user. */
+  withEverybody?: boolean;
   help?: string;
   problem?: string;
   openOnFocus?: boolean;
@@ -34,9 +38,21 @@ export const PeoplePicker = (props: {
   const [text, setText] = useState<string>();
   const people = usePeople(filter, text);
   const failure = people.error?.message;
-  const renderName = (ref: string) => (
-    <EntityDisplayName entityRef={ref} hideIcon disableTooltip />
-  );
+  const renderName = (ref: string) =>
+    props.withEverybody ? (
+      <RefText withoutLinks text={formatLauncher(t, ref)} />
+    ) : (
+      <EntityDisplayName entityRef={ref} hideIcon disableTooltip />
+    );
+  const offersEverybody =
+    props.withEverybody &&
+    formatLauncher(t, EVERYBODY)
+      .toLowerCase()
+      .includes(text?.toLowerCase() ?? '');
+  const options = [
+    ...(offersEverybody ? [EVERYBODY] : []),
+    ...(people.data ?? []).filter(ref => !excludedRefs.includes(ref)),
+  ];
   return (
     <Autocomplete
       multiple
@@ -47,9 +63,9 @@ export const PeoplePicker = (props: {
       disabled={disabled}
       openOnFocus={openOnFocus}
       value={[...value]}
-      options={(people.data ?? []).filter(ref => !excludedRefs.includes(ref))}
+      options={options}
       // The catalog has filtered them.
-      filterOptions={options => options}
+      filterOptions={all => all}
       filterSelectedOptions
       loading={people.data === undefined}
       loadingText={t('common.loading')}

@@ -1,4 +1,5 @@
 import { Fragment } from 'react';
+import { EntityDisplayName } from '@backstage/plugin-catalog-react';
 import { EntityLink } from './EntityLink';
 import { LocalTime } from './Times';
 
@@ -7,12 +8,16 @@ const REF = /\b((?:user|group):[a-z0-9_.-]+\/[a-z0-9_.-]*[a-z0-9])/gi;
 const TIME = /\b(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?Z)/g;
 
 /** Text in which refs of users and groups are links with their names, and times are local. */
-export const RefText = ({ text }: { text: string }) => (
+export const RefText = (props: {
+  text: string;
+  /** Shows only the names, for text inside a control. */
+  withoutLinks?: boolean;
+}) => (
   <>
-    {text.split(REF).map((part, at) => (
+    {props.text.split(REF).map((part, at) => (
       // `split` with a capture group puts every ref at an odd index.
       <Fragment key={at}>
-        {at % 2 === 1 ? <EntityLink entityRef={part} /> : withTimes(part)}
+        {at % 2 === 1 ? toName(part, props.withoutLinks) : withTimes(part)}
       </Fragment>
     ))}
   </>
@@ -30,6 +35,14 @@ export const QuotingText = ({ text }: { text: string }) => {
     </>
   );
 };
+
+function toName(ref: string, withoutLink = false) {
+  return withoutLink ? (
+    <EntityDisplayName entityRef={ref} hideIcon disableTooltip />
+  ) : (
+    <EntityLink entityRef={ref} />
+  );
+}
 
 function withTimes(text: string) {
   return text

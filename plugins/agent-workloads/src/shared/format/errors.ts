@@ -22,3 +22,9 @@ export function asError(cause: unknown): Error {
 /** Whether the user must sign in again. */
 export const isSignedOut = (error: Error): boolean =>
   error instanceof ApiError && error.status === 401;
+
+/** Whether the user may not do this. The message says whom to ask, and another try won't help. */
+export const isRefusal = (
+  error: unknown,
+): error is ApiError & { status: 403 } =>
+  error instanceof ApiError && error.status === 403;

@@ -11,6 +11,7 @@ import type { AttemptProps } from '../../AttemptProps';
 import { HighlightedText } from '../HighlightedText';
 import { SEARCH_LIMITS, type WideSearch } from './searchLogs';
 import { useLogSearch } from './useLogSearch';
+import { RefText } from '../../../shared/components/RefText';
 
 const useStyles = makeStyles(theme => ({
   status: { padding: theme.spacing(0.5, 2, 1.5) },
@@ -107,7 +108,11 @@ export const LogMatches = (
                     <HighlightedText text={excerpt} search={search.text} />
                   </Link>
                 ))}
-                {problem && <Muted as="div">{problem}</Muted>}
+                {problem && (
+                  <Muted as="div">
+                    <RefText text={problem} />
+                  </Muted>
+                )}
               </div>
             );
           })}
