@@ -156,7 +156,7 @@ spec:
               kind: Group
         launchers:
           title: Launchers
-          description: Who may launch here besides the owner. They see only their own runs.
+          description: Who else may launch here.
           type: array
           maxItems: 50
           items: { type: string }

@@ -7,6 +7,7 @@ import { useReveal } from './Fold';
 import { useArgoNamespaceCheck } from './useArgoNamespaceCheck';
 import { useDerivedValue } from './useDerivedValue';
 import { RefText } from '../shared/components/RefText';
+import { Notice } from '../shared/components/Notice';
 
 /**
  * The standard choice, but without `apply` if Backstage can't create the namespace for this user. Where the cluster
@@ -36,6 +37,11 @@ export const ArgoNamespaceDelivery = (props: FieldProps<string>) => {
   const { 'ui:field': _, ...standard } = uiSchema;
   return Field ? (
     <>
+      {problem && (
+        <Notice severity="info" gutterBottom>
+          <RefText text={`${problem}.`} />
+        </Notice>
+      )}
       <Field
         {...props}
         onChange={(...change) => {
@@ -46,11 +52,6 @@ export const ArgoNamespaceDelivery = (props: FieldProps<string>) => {
       />
       {hasBase && (
         <FormHelperText>{t('fields.namespace.baseOnlyInGit')}</FormHelperText>
-      )}
-      {problem && (
-        <FormHelperText>
-          <RefText text={`${problem}.`} />
-        </FormHelperText>
       )}
     </>
   ) : null;

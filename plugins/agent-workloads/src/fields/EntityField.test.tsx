@@ -79,6 +79,6 @@ it('offers everybody as a launcher, and keeps a service', async () => {
   });
   expect(screen.getByText('the service nightly-job')).toBeVisible();
   await userEvent.type(screen.getByRole('textbox'), 'every');
-  await userEvent.click(await screen.findByText('Every signed-in user'));
+  await userEvent.click(await screen.findByText('Every signed-in user (*)'));
   expect(onChange).toHaveBeenLastCalledWith(['nightly-job', '*']);
 });

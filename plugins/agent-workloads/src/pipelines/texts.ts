@@ -34,7 +34,7 @@ export const pipelineMessages = {
   approval: 'Approval',
   launchers: {
     title: 'Launchers',
-    everybody: 'Every signed-in user',
+    everybody: 'Every signed-in user (*)',
     service: 'the service {{subject}}',
     also: ', if also among ',
   },

@@ -36,6 +36,7 @@ import { useText } from '../../shared/hooks/useText';
 import { WhenInView } from '../../shared/components/WhenInView';
 import { useApprovedGates } from './useApprovedGates';
 import { ResultMessage } from '../context/ResultMessage';
+import { isRefusal } from '../../shared/format/errors';
 
 /** A proposal can have a thousand actions, so the rest is collapsed. */
 const INITIAL_COUNT = 10;
@@ -72,6 +73,8 @@ export const OutcomeSection = (props: {
   // Without the approval, the page would call everything unapproved.
   if (!results.data || approved.data === undefined) {
     const error = results.error ?? approved.error;
+    // The other outputs already say whom to ask.
+    if (isRefusal(error) && children) return renderCard(null);
     return renderCard(
       error && (
         <ErrorAlert title={t('gate.outcome.loadFailed')} error={error} />

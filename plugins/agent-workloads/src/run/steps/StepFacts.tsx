@@ -64,7 +64,7 @@ export const StepFacts = (
   const hidesValues =
     step.startedAt !== undefined && !step.inputs && !step.suspend?.beforeStart;
   const images = (step.pod?.containers ?? []).flatMap(({ name, image }) => {
-    if (!image) return [];
+    if (!image || hidesValues) return [];
     const label =
       name === 'main'
         ? t('workload.node.image')
