@@ -15,7 +15,11 @@ export function readDeployment({ deployedPort }: Adopter) {
   const [manifest] = readCodeBlocks(GUIDE, 'yaml');
   assert(account && secrets && build && deploy && open && manifest);
   return {
-    account,
+    // A new app has no such group, and production's guest must stay a mere member of its team.
+    account: account.replace(
+      'group:default/platform',
+      'user:default/colleague',
+    ),
     secrets: secrets
       .replace('postgres.example.com', 'postgres.database')
       .replace('YOUR_PASSWORD', 'only-for-this-test'),
