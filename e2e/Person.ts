@@ -88,9 +88,15 @@ export class Person {
     const ref = toRef(which);
     const giveUpAt = Date.now() + seconds * 1000;
     for (;;) {
-      const workload = await this.client.getWorkload(ref);
-      if (isSo(workload)) return workload;
-      if (Date.now() > giveUpAt)
+      const isLate = Date.now() > giveUpAt;
+      // An approver sees a run only once its gate has opened.
+      const workload = await this.client.getWorkload(ref).catch(cause => {
+        if (isLate || !(cause instanceof ApiError && cause.status === 404))
+          throw cause;
+        return undefined;
+      });
+      if (workload && isSo(workload)) return workload;
+      if (isLate)
         throw new Error(
           `${ref.name} does not go on: ${JSON.stringify(workload)}`,
         );

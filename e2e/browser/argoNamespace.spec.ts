@@ -1,7 +1,9 @@
 import { expect, test } from '@playwright/test';
 import { GitOpsTool } from '../gitops/GitOpsTool';
-import { open } from './portal';
-import { choose, pick, TASK } from './templates';
+import { EmbeddedApi } from './EmbeddedApi';
+import { freshName } from './freshName';
+import { open, USERS, signIn } from './portal';
+import { choose, createFrom, openTemplate, pick, TASK } from './templates';
 import { Walkthrough } from './Walkthrough';
 
 // The test has a window of its own, because it switches users.
@@ -56,4 +58,22 @@ test('Give a team an Argo namespace: Try it', async ({ page }) => {
   await expect(
     page.getByRole('main').getByText('Completed').first(),
   ).toBeVisible();
+});
+
+test('somebody who may not create an Argo namespace learns whom to ask, and gets its manifests', async ({
+  browser,
+}) => {
+  const namespace = freshName('jobs-rita');
+  const rita = await signIn(browser, USERS.requester);
+  await openTemplate(rita, 'argo-namespace');
+  await rita.getByRole('textbox', { name: /^Title/ }).fill(namespace);
+  await pick(rita, /^Owner/, 'Market Research');
+  await expect(rita.getByText(/^Only Platform can/)).toBeVisible();
+  await expect(
+    rita.getByRole('radio', { name: 'Create the namespace now' }),
+  ).toBeDisabled();
+  await createFrom(rita, 'Nothing has been applied yet');
+  await expect(rita.locator('code').last()).toContainText(`name: ${namespace}`);
+  expect(await new EmbeddedApi().everythingIn(namespace)).toEqual([]);
+  await rita.context().close();
 });

@@ -8,9 +8,10 @@ const button = (parent: Page | Locator, name: string) =>
   parent.getByRole('button', { name, exact: true });
 
 /** Other journeys run beside this one, so it stops only a pipeline of its own. */
-test('an operator stops a pipeline, releases it, and runs the ended run again', async ({
+test('an administrator stops a pipeline, releases it, and runs the ended run again', async ({
   petra,
   adam,
+  rita,
 }) => {
   const pipeline = await applyRefunds();
   const waiting = await runRefunds(pipeline);
@@ -30,9 +31,9 @@ test('an operator stops a pipeline, releases it, and runs the ended run again', 
     await expect(banner).toContainText(/Petra Lind stopped it .*It pays twice/);
 
     const ended = await runRefunds(pipeline);
-    await open(adam, pageOf(ended));
-    await expect(adam.getByText('Stopped', { exact: true })).toBeVisible();
-    await expect(adam.getByRole('region', { name: pipeline })).toContainText(
+    await open(rita, pageOf(ended));
+    await expect(rita.getByText('Stopped', { exact: true })).toBeVisible();
+    await expect(rita.getByRole('region', { name: pipeline })).toContainText(
       'It pays twice',
     );
     await open(adam, `${pageOf(waiting)}/gate`);

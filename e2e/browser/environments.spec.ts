@@ -64,10 +64,8 @@ test('a new environment runs Visual analysis, is in the catalog until it is remo
   await expect(petra.getByRole('link', { name: /View runs/i })).toBeVisible();
 
   await expect(petra.getByText('The trial run passed.')).toBeVisible();
-  await expect(
-    petra.getByText(/Ask the environment.s owner, Market Research/),
-  ).toBeVisible();
-  await expect(petra.getByRole('link', { name: 'Launch a run' })).toBeHidden();
+  // Petra isn't in the owner's team, but an administrator.
+  await expect(petra.getByRole('link', { name: 'Launch a run' })).toBeVisible();
 
   // The cluster has the requested objects, and the Job is complete.
   const there = await cluster.everythingIn(namespace);
@@ -221,14 +219,17 @@ test('the form for a change environment asks about Git, and not about a database
   await expect(review).not.toContainText(/approvers|postgres/i);
 });
 
-test('the form tells of a namespace that is taken, no name, or not allowed, and nothing is made', async ({
+test('somebody who may not create an environment learns that at once, and gets its manifests', async ({
   rita,
 }) => {
   const namespace = freshName('team-rita');
   await openTemplate(rita, 'pipeline-environment');
+  await expect(rita.getByText(/can still get the manifests/)).toContainText(
+    'Only Platform can',
+  );
   // An owner may enter the name of their own environment, but this one belongs to somebody else.
   await describeEnvironment(rita, 'Not hers to make', 'Approvers');
-  // The fold with the namespace opens by itself, because she may not create the suggested one.
+  await unfold(rita, 'Details');
   await nameNamespace(rita, 'agent-workloads-demo');
   await expect(
     rita.getByText(/already has this name\. Choose another/),
@@ -238,17 +239,11 @@ test('the form tells of a namespace that is taken, no name, or not allowed, and 
     rita.getByText(/Use only lowercase letters, digits and dashes/),
   ).toBeVisible();
   await nameNamespace(rita, namespace);
-  const refusal = rita.getByText(
-    /the permission agentworkload\.manifest\.apply is missing there/,
-  );
-  await expect(refusal.first()).toBeVisible();
-  await rita.getByRole('button', { name: 'Review', exact: true }).click();
-  // The form stays on this page and shows the error above its fields.
+  await expect(rita.getByText(/^No environment in .* this name/)).toBeVisible();
   await expect(
-    rita.getByText(/^'Namespace' Can’t create this namespace/),
-  ).toBeVisible();
-  await expect(
-    rita.getByRole('button', { name: 'Apply', exact: true }),
-  ).toBeHidden();
+    rita.getByRole('radio', { name: 'Apply the environment now', exact: true }),
+  ).toBeDisabled();
+  await createFrom(rita, 'Nothing has been applied yet');
+  await expect(rita.locator('code').last()).toContainText(`name: ${namespace}`);
   expect(await new EmbeddedApi().everythingIn(namespace)).toEqual([]);
 });

@@ -24,7 +24,10 @@ async function expectDone(page: Page, actions: number) {
 }
 
 // It waits for the shortest deadline that a gate can have, so it starts before the others.
-test('more people can decide after the first deadline', async ({ adam }) => {
+test('more people can decide after the first deadline', async ({
+  adam,
+  rita,
+}) => {
   const gate = await gateOf({
     approval: {
       approvers: [PLATFORM],
@@ -33,13 +36,16 @@ test('more people can decide after the first deadline', async ({ adam }) => {
     },
     timeouts: { suspendGate: 30 },
   });
-  await open(adam, gate);
+  await open(rita, gate);
   await expect(
-    adam.getByText('You are not an approver of this gate.'),
+    rita.getByText('You are not an approver of this gate.'),
   ).toBeVisible();
-  await expect(adam.getByText(/more people can decide now/)).toBeVisible({
+  await open(adam, gate);
+  await expect(adam.getByText(/^There is no run “/)).toBeVisible();
+  await expect(rita.getByText(/more people can decide now/)).toBeVisible({
     timeout: 60_000,
   });
+  await open(adam, gate);
   await approve(adam, 5);
   await expectDone(adam, 5);
 });

@@ -89,22 +89,24 @@ test('the log of a step grows until a person stops the run, and its last lines s
 
 test('people run an ended workload again, may not approve that themselves, and delete it', async ({
   rita,
-  adam,
+  petra,
 }) => {
-  const name = await runRefunds(await applyRefunds());
+  const name = await runRefunds(await applyRefunds(), {
+    approval: { approvers: ['group:default/platform'] },
+  });
   await open(rita, pageOf(name));
   await expect(step(rita, 'Approval Waiting')).toBeVisible();
   await rita.getByRole('button', { name: 'Stop', exact: true }).click();
   await confirm(rita, 'Stop');
 
-  await open(adam, `/agent-workloads?q=${name}`);
-  await adam.getByRole('row').getByRole('link').first().click();
-  await adam.getByRole('button', { name: 'Run again', exact: true }).click();
-  await confirm(adam, 'Run again');
-  await expect(step(adam, 'Approval Waiting')).toBeVisible();
-  await openTab(adam, 'Gate');
+  await open(petra, `/agent-workloads?q=${name}`);
+  await petra.getByRole('row').getByRole('link').first().click();
+  await petra.getByRole('button', { name: 'Run again', exact: true }).click();
+  await confirm(petra, 'Run again');
+  await expect(step(petra, 'Approval Waiting')).toBeVisible();
+  await openTab(petra, 'Gate');
   await expect(
-    adam.getByText('You can’t approve your own request.'),
+    petra.getByText('You can’t approve your own request.'),
   ).toBeVisible();
 
   await rita.getByRole('button', { name: 'More actions' }).click();

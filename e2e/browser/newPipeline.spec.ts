@@ -71,15 +71,11 @@ test('a team adds a pipeline to its environment, and a platform engineer changes
   await rita.getByRole('button', { name: 'Parameters' }).click();
   await choose(rita, /^who/, 'Sam');
 
-  // Petra isn't the pipeline's author, and may not launch it.
+  // Petra isn't the pipeline's author, but an administrator.
   await open(petra, changePipeline ?? '');
   await petra.getByRole('textbox', { name: /^Command\W*$/ }).fill('second');
-  await createFrom(
-    petra,
-    /Ask the environment.s owner, Market Research/,
-    'Command: first → second',
-  );
-  await expect(petra.getByRole('link', { name: 'Launch a run' })).toBeHidden();
+  await createFrom(petra, `${name} is ready.`, 'Command: first → second');
+  await expect(petra.getByRole('link', { name: 'Launch a run' })).toBeVisible();
 
   await open(
     petra,

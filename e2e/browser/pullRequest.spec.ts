@@ -50,6 +50,7 @@ async function createEnvironment(
     values: {
       title: namespace,
       owner: 'group:default/platform',
+      launchers: ['group:default/market-research'],
       pipeline: 'change-component',
       cluster: 'embedded',
       namespace,

@@ -14,8 +14,9 @@ export async function waitForRun(
 ): Promise<string> {
   await expect(page).toHaveURL(RUN_PATH);
   const [, namespace = '', name = ''] = RUN_PATH.exec(page.url()) ?? [];
-  const rita = await Person.signIn(PORTAL, 'rita');
-  await rita.until(
+  // As an administrator, Petra sees the runs of every team.
+  const petra = await Person.signIn(PORTAL, 'petra');
+  await petra.until(
     { cluster: 'embedded', namespace, name },
     isReady,
     RUN_SECONDS,

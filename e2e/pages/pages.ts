@@ -324,6 +324,18 @@ export const PAGES: Shown[] = [
     says: 'There is no run “no-such-run” here',
   },
   {
+    name: 'run-of-another-team',
+    ...asAdam,
+    path: own(pathOf(RUNS.failed)),
+    says: 'Market Research',
+  },
+  {
+    name: 'job-of-another-team',
+    ...asAdam,
+    path: own(`/${JOB.cluster}/${JOB.namespace}/${JOB.name}?attempt=1`),
+    says: 'Only Platform can read these logs',
+  },
+  {
     name: 'gate-approver',
     ...asAdam,
     path: own(`${pathOf(RUNS.waiting)}/gate`),
@@ -412,33 +424,15 @@ export const PAGES: Shown[] = [
     name: 'launch-refused',
     user: USERS.platform,
     path: own('/launch'),
-    // Each sample user can launch somewhere: Petra's team owns the environment for changes, and a connected namespace.
-    answer: [
-      {
-        path: '/environments?limit=1',
-        json: {
-          items: [
-            {
-              cluster: 'embedded',
-              namespace: 'agent-workloads-demo',
-              title: 'Demo',
-              pipelines: ['refunds'],
-              mayLaunch: false,
-            },
-          ],
-        },
+    // Each sample user can launch somewhere.
+    answer: {
+      path: '/pipelines?*',
+      json: {
+        items: [{ ...MANY_PIPELINES[0], isLauncher: false }],
+        incomplete: [],
       },
-      { path: '/environments?mayLaunch=true*', json: { items: [] } },
-      {
-        path: '/pipelines?*',
-        json: { items: MANY_PIPELINES.slice(0, 1), incomplete: [] },
-      },
-      {
-        path: '/pipelines?connected=true*',
-        json: { items: [], total: 0, incomplete: [] },
-      },
-    ],
-    says: 'You don’t have permission to launch runs.',
+    },
+    says: 'You can’t launch any pipeline.',
   },
   {
     name: 'launch-invalid',
