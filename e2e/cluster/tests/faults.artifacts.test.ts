@@ -24,7 +24,7 @@ const at: WorkloadRef = {
 
 const admin = KubeApi.asAdmin();
 let portal: PortalProcess;
-let adam: PortalApi;
+let rita: PortalApi;
 let own: Bucket;
 let foreign: Bucket;
 /** The scraper's node id in the portal. */
@@ -38,7 +38,7 @@ beforeAll(async () => {
   own = new Bucket('team-a-artifacts', store, keys);
   foreign = new Bucket('team-b-artifacts', store, keys);
   portal = await PortalProcess.start(admin, PORT);
-  adam = await PortalApi.signIn(portal.url, USERS.adam);
+  rita = await PortalApi.signIn(portal.url, USERS.rita);
   await admin.post(
     workloadsPath(at.namespace),
     aWorkload(at, {
@@ -53,7 +53,7 @@ beforeAll(async () => {
   nodeId = await until(
     'the portal shows the scraper’s list of pages',
     async () => {
-      const { body } = await adam.workload(
+      const { body } = await rita.workload(
         at.namespace,
         at.name,
         '/attempts/1/artifacts',
@@ -116,7 +116,7 @@ async function pretend(s3: { bucket?: string; key: string }): Promise<void> {
 }
 
 const download = () =>
-  adam.download(
+  rita.download(
     `/workloads/cluster/${at.namespace}/${at.name}/attempts/1/nodes/${nodeId}/artifacts/pages`,
   );
 

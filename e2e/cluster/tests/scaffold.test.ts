@@ -46,7 +46,7 @@ afterAll(async () => {
 }, 60_000);
 
 describe('creating an environment', () => {
-  it('fails for a user without the permission, and creates no namespace', async () => {
+  it('fails for a user who is no administrator, and creates no namespace', async () => {
     const namespace = `scaffolded-rita-${SUFFIX}`;
     const task = await scaffoldEnvironment(
       portal.url,
@@ -55,7 +55,9 @@ describe('creating an environment', () => {
       USERS.rita,
     );
     expect(task.status).toBe('failed');
-    expect(task.log.join('\n')).toMatch(/NotAllowedError: .*permission/);
+    expect(task.log.join('\n')).toMatch(
+      /NotAllowedError: .*Only group:default\/platform can/,
+    );
     expect(await getNamespaceHttpStatus(namespace)).toBe(404);
   }, 120_000);
 

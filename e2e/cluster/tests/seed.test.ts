@@ -49,7 +49,7 @@ const admin = KubeApi.asAdmin();
 let s3Proxy: TcpProxy;
 let scaffolderTask: EndedTask;
 let portal: PortalProcess;
-let adam: PortalApi;
+let rita: PortalApi;
 let bucket: Bucket;
 let checkpoints: Checkpoints;
 let workloadWrites: Recorder;
@@ -90,7 +90,7 @@ function getTimeSpan(node: Node): { start: number; end: number } {
 /** Downloads through the backend's API, from the first attempt. */
 function downloadArtifact(nodeId: string, artifact: string, file?: string) {
   const query = file ? `?file=${encodeURIComponent(file)}` : '';
-  return adam.download(
+  return rita.download(
     `/workloads/cluster/${NAMESPACE}/${WORKLOAD_NAME}/attempts/1/nodes/${nodeId}/artifacts/${artifact}${query}`,
   );
 }
@@ -136,7 +136,7 @@ beforeAll(async () => {
     await readSecret(admin, NAMESPACE, 'agent-workloads-postgres'),
   );
   await bindLauncherRole(KUBECTL_USER);
-  adam = await PortalApi.signIn(portal.url, USERS.adam);
+  rita = await PortalApi.signIn(portal.url, USERS.rita);
   workloadWrites = await Recorder.workload(WORKLOAD_REF);
   workflowWrites = await Recorder.workflows(WORKLOAD_REF);
 }, 600_000);
@@ -178,7 +178,7 @@ describe('a scaffolded environment', () => {
     ['pipeline', `cluster.${NAMESPACE}.visual-analysis-template`],
   ])('has a catalog entity for the %s', async (_, name) => {
     const entity = await until(`${name} is in the catalog`, () =>
-      getCatalogEntity(portal.url, USERS.adam, `resource/default/${name}`),
+      getCatalogEntity(portal.url, USERS.rita, `resource/default/${name}`),
     );
     expect(entity.spec.owner).toBe('group:default/market-research');
   });
@@ -324,7 +324,7 @@ describe('a workload applied with kubectl', () => {
       const matches = objectKeys.filter(key => key.startsWith(path.join('/')));
       expect(matches, url).not.toHaveLength(0);
     }
-    const { body } = await adam.workload(
+    const { body } = await rita.workload(
       NAMESPACE,
       WORKLOAD_NAME,
       '/attempts/1/artifacts',
@@ -427,14 +427,14 @@ describe('deleting the workload', () => {
       60_000,
     );
     const goneMs = Date.now() - startedAt;
-    const { status, body } = await adam.workload(NAMESPACE, WORKLOAD_NAME);
+    const { status, body } = await rita.workload(NAMESPACE, WORKLOAD_NAME);
     expect(status).toBe(200);
     expect(body).toMatchObject({
       uid: workload.metadata.uid,
       archived: true,
       phase: 'Completed',
     });
-    const attempt = await adam.workload(
+    const attempt = await rita.workload(
       NAMESPACE,
       WORKLOAD_NAME,
       '/attempts/1',
@@ -469,10 +469,10 @@ describe('removing the environment', () => {
     await until('the environment is removed from the catalog', async () => {
       const name = `resource/default/cluster.${NAMESPACE}`;
       return (
-        (await getCatalogEntity(portal.url, USERS.adam, name)) === undefined
+        (await getCatalogEntity(portal.url, USERS.rita, name)) === undefined
       );
     });
-    const archived = await adam.workload(NAMESPACE, WORKLOAD_NAME);
+    const archived = await rita.workload(NAMESPACE, WORKLOAD_NAME);
     expect(archived.status).toBe(200);
     expect(archived.body).toMatchObject({ archived: true, phase: 'Completed' });
   }, 240_000);
