@@ -73,8 +73,15 @@ export const OutcomeSection = (props: {
   // Without the approval, the page would call everything unapproved.
   if (!results.data || approved.data === undefined) {
     const error = results.error ?? approved.error;
-    // The other outputs already say whom to ask.
-    if (isRefusal(error) && children) return renderCard(null);
+    // Other outputs already say whom to ask.
+    if (isRefusal(error))
+      return renderCard(
+        !children && (
+          <Muted as="div">
+            <RefText text={error.message} />
+          </Muted>
+        ),
+      );
     return renderCard(
       error && (
         <ErrorAlert title={t('gate.outcome.loadFailed')} error={error} />
