@@ -20,6 +20,18 @@ const MADE_ANEW = new Set([
   'actionReasons',
 ]);
 
+/** The recordings were made with a permission policy that refused these to some users. Today's allows everything. */
+const REFUSED_BY_POLICY = new Set([
+  'mayLaunch',
+  'mayAddPipeline',
+  'mayChange',
+  'mayRemove',
+  'mayCreate',
+  'mayEdit',
+  'canStop',
+  'canRelease',
+]);
+
 /** The embedded cluster adds these namespaces to existing data. Later recordings have runs in the connected one. */
 const listSampleNamespaces = (file: string): string[] => [
   'agent-workloads-sample-changes',
@@ -84,7 +96,8 @@ const REWORDED_REASONS: Array<[string, string]> = [
 
 /** What an update changes on purpose: a new default policy has other titles and approves no gate that waits, and the embedded cluster installs the new example pipeline. */
 const updated = (file: string, answer: unknown) =>
-  JSON.parse(JSON.stringify(answer ?? null), (_, value) => {
+  JSON.parse(JSON.stringify(answer ?? null), (key, value) => {
+    if (value === false && REFUSED_BY_POLICY.has(key)) return undefined;
     if (
       WITH_OLD_DEFAULT_POLICY.includes(file) &&
       value?.state === 'Waiting' &&

@@ -14,6 +14,10 @@ export const CONFIG_FROM_0_5 = join(__dirname, 'app-config.from-0.5.yaml');
 export const CONFIG_FROM_0_6 = join(__dirname, 'app-config.from-0.6.yaml');
 export const CONFIG_FROM_0_7 = join(__dirname, 'app-config.from-0.7.yaml');
 export const CONFIG_FROM_0_8 = join(__dirname, 'app-config.from-0.8.yaml');
+export const CONFIG_OF_UPGRADE_STEPS = join(
+  __dirname,
+  'app-config.upgrade-steps.yaml',
+);
 
 export const settingsFor = (dataDir: string, portBase: number) =>
   readSettings({

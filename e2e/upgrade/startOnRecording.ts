@@ -13,6 +13,7 @@ import {
   CONFIG_FROM_0_6,
   CONFIG_FROM_0_7,
   CONFIG_FROM_0_8,
+  CONFIG_OF_UPGRADE_STEPS,
   settingsFor,
   startProduct,
   whyMissing,
@@ -39,7 +40,10 @@ interface Recorded {
 }
 
 /** Starts this version of the product on the data of another one, at the time when that one was stopped. */
-export async function startOnRecording(file: string) {
+export async function startOnRecording(
+  file: string,
+  { takesUpgradeSteps = true } = {},
+) {
   const dataDir = mkdtempSync(
     join(__dirname, '../../.agent-workloads-upgrade-'),
   );
@@ -61,6 +65,7 @@ export async function startOnRecording(file: string) {
     ...(UP_TO_0_5.includes(file) ? [] : [CONFIG_FROM_0_6]),
     ...(UP_TO_0_6.includes(file) ? [] : [CONFIG_FROM_0_7]),
     ...(UP_TO_0_7.includes(file) ? [] : [CONFIG_FROM_0_8]),
+    ...(takesUpgradeSteps ? [CONFIG_OF_UPGRADE_STEPS] : []),
     ...(whyMissing(release) ? [] : [unpackReleasedTemplate(release, dataDir)]),
   ];
   await claimPlace(settings);

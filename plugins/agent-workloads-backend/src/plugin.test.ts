@@ -144,7 +144,8 @@ describe('the plugin', () => {
     );
     expect(body).toEqual({
       items: [],
-      mayCreate: true,
+      mayCreate: false,
+      createRefusal: expect.stringContaining('agentWorkloads.administrators'),
       incomplete: [{ cluster: 'gone', message: expect.any(String) }],
     });
     await backend.stop();

@@ -140,6 +140,16 @@ it('gives search every live workload and the newest of the archive, each with wh
   await backend.stop();
 });
 
+it('replaces the previous index even if no run is public', async () => {
+  const factory = new WorkloadCollatorFactory({
+    api: { listWorkloads: jest.fn().mockResolvedValue({ items: [] }) },
+    auth: mockServices.auth(),
+  });
+  expect(await (await factory.getCollator()).toArray()).toEqual([
+    { title: 'Runs', text: 'Runs', location: '/agent-workloads' },
+  ]);
+});
+
 it('collects nothing where Agent Workloads is not configured', async () => {
   await expect(open({})).rejects.toThrow('nothing was registered');
 });

@@ -19,7 +19,10 @@ const aCase = (number: number): GateEvaluation => ({
   outcome: 'Approved',
   byPolicy: false,
   pipelineDigest: `sha256:${number}`,
-  input: { gate: { terms: {} } } as unknown as PolicyInput,
+  input: {
+    workload: { name: 'refund' },
+    gate: { terms: {} },
+  } as unknown as PolicyInput,
   platform: { verdict: 'allow', reasons: [] },
 });
 
@@ -55,6 +58,7 @@ describe.each(databases.eachSupportedId())('GateCases on %p', id => {
     const { gateEvaluations, newest } = await open();
     for (const attempt of [1, 2, 2]) {
       const input = {
+        workload: { name: 'refund' },
         gate: { attempt, terms: { mode: 'Manual' } },
       } as PolicyInput;
       const gate = { ...aCase(1), input, answers: { go: 'no' } };
@@ -74,7 +78,10 @@ describe.each(databases.eachSupportedId())('GateCases on %p', id => {
       gateEvaluations.add('cluster', PLACE, {
         ...aCase(attempt),
         workflowUid: 'retried',
-        input: { gate: { attempt, terms: { mode: 'Manual' } } } as PolicyInput,
+        input: {
+          workload: { name: 'refund' },
+          gate: { attempt, terms: { mode: 'Manual' } },
+        } as PolicyInput,
       });
     await add(1);
     await Promise.all([add(2), add(1)]);

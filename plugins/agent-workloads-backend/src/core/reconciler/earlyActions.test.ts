@@ -83,7 +83,7 @@ async function aGate({
     const reading = { execution, signal, timeoutMs: 1000 };
     return new RunFiles(cluster.artifacts.store, run, reading);
   };
-  const all = { includes: () => true };
+  const all = { includes: () => true, findRefusal() {}, assertAllowed() {} };
   const person = {
     userEntityRef: GRACE,
     ownershipEntityRefs: [GRACE, 'group:default/risk'],

@@ -254,7 +254,7 @@ async function atGate(scheduler: fc.Scheduler, terms: Terms) {
       await scheduler.waitFor(pass(0));
     }
   };
-  const all = { includes: () => true, filter: undefined };
+  const all = { includes: () => true, findRefusal() {}, assertAllowed() {} };
   const { services, approverCredentials } = second;
   // A mock function would remember every call of every run.
   Object.assign(services.callers, {

@@ -498,14 +498,16 @@ it('records queued and paused runs, and names the holder only to those who may r
   const resolve = callers.resolve.bind(callers);
   const restricted = jest
     .spyOn(callers, 'resolve')
-    .mockImplementation(async (...args) =>
-      Object.assign(await resolve(...args), {
+    .mockImplementation(async (...args) => {
+      const caller = await resolve(...args);
+      return Object.assign(caller, {
         readable: {
+          ...caller.readable,
           includes: ({ name }: { name: string }) => name !== holder.name,
         },
-        values: { includes: () => false },
-      }),
-    );
+        values: { includes: () => false, findRefusal: () => 'No' },
+      });
+    });
   const path = `/workloads/embedded/demo/${queued.name}`;
   expect((await get(path)).wait).toEqual({ ...wait, otherHolders: 1 });
   restricted.mockRestore();

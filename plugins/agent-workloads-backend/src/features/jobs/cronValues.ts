@@ -53,7 +53,7 @@ export function showCronParameters(
   live: LiveCron,
   access: ValueAccess,
 ): Pick<CronWorkflowView, 'parameters' | 'parametersProblem'> {
-  if ('problem' in access) return { parametersProblem: `${access.problem}.` };
+  if ('problem' in access) return { parametersProblem: access.problem };
   const { parameters, lacksDefaults } = listValues(live);
   if (!parameters) return { parametersProblem: MALFORMED };
   const mask = createRunMask(access.secrets, parameters);

@@ -188,10 +188,10 @@ it('does for no program what it does for people, and nothing that they may not',
   ])
     api.decisions[name] = { result: AuthorizeResult.DENY };
   await expect(invoke('launch-workload', launch)).rejects.toThrow(
-    'agentworkload.create is missing',
+    'You need the permission agentworkload.create',
   );
   await expect(invoke('delete-environment', input)).rejects.toThrow(
-    'agentworkload.environment.delete is missing',
+    'You need the permission agentworkload.environment.delete',
   );
   expect(remove).not.toHaveBeenCalled();
 });

@@ -49,11 +49,11 @@ export function getPolicyId(store: ClusterStore, key?: PipelineKey): string {
 
 /** Backstage silently drops a notification for a group without members, as it may be right after a start. */
 async function findRecipients(
-  { config, members, settings }: CoreServices,
+  { approvalsConfig, config, members, settings }: CoreServices,
   owner?: string,
 ): Promise<readonly string[]> {
   if (owner?.startsWith('user:')) return [owner];
-  const governors = listGovernors({ config });
+  const governors = listGovernors({ approvalsConfig, config });
   const platformOwners =
     governors.length > 0 ? governors : settings.defaultApprovers;
   const candidates = [...(owner ? [[owner]] : []), platformOwners];

@@ -15,11 +15,12 @@ import {
 
 /** Who is asked to accept a rule, and told about the platform's policy. Empty if the config names nobody. */
 export function listGovernors({
-  config: { approvals, administrators },
-}: Pick<CoreServices, 'config'>): string[] {
-  return approvals.governors.length > 0
-    ? [...approvals.governors]
-    : administrators.filter(isCatalogRef);
+  approvalsConfig: { governors },
+  config,
+}: Pick<CoreServices, 'approvalsConfig' | 'config'>): string[] {
+  return governors.length > 0
+    ? [...governors]
+    : config.administrators.filter(isCatalogRef);
 }
 
 /** Where the caller may add a rule that Backstage has generated. That is all that `approvals.governors` may change. */

@@ -177,25 +177,37 @@ describe.each([
   });
 
   it('asks for the permission in every namespace that is touched', async () => {
-    deny('agentworkload.manifest.apply');
-    const response = await post(path, {
-      manifests: [
-        configMap('team-a'),
-        { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'team-b' } },
-        {
-          apiVersion: 'v1',
-          kind: 'Secret',
-          metadata: { name: 'unplaced' },
+    const namespaces = ['team-a', 'team-b', 'team-c'];
+    for (const refused of namespaces) {
+      api.decisions['agentworkload.manifest.apply'] = {
+        result: AuthorizeResult.CONDITIONAL,
+        pluginId: 'agent-workloads',
+        resourceType: 'agent-workload-namespace',
+        conditions: {
+          rule: 'IN_NAMESPACE',
+          resourceType: 'agent-workload-namespace',
+          params: { namespaces: namespaces.filter(each => each !== refused) },
         },
-      ],
-      namespace: 'team-c',
-    });
-    expect(response.status).toBe(403);
-    expect(response.body.error.message).toContain(
-      'in embedded/team-a, embedded/team-b, embedded/team-c: the permission agentworkload.manifest.apply is missing there',
-    );
+      };
+      const response = await post(path, {
+        manifests: [
+          configMap('team-a'),
+          { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'team-b' } },
+          {
+            apiVersion: 'v1',
+            kind: 'Secret',
+            metadata: { name: 'unplaced' },
+          },
+        ],
+        namespace: 'team-c',
+      });
+      expect(response.status).toBe(403);
+      expect(response.body.error.message).toBe(
+        `You need the permission agentworkload.manifest.apply to create or change an environment in ${refused}`,
+      );
+    }
     expect(calls[path]).not.toHaveBeenCalled();
-    expect(api.failedEvents).toEqual([eventId]);
+    expect(api.failedEvents).toEqual(namespaces.map(() => eventId));
   });
 
   it('lets who may only apply pipelines apply pipelines, and nothing beside them', async () => {

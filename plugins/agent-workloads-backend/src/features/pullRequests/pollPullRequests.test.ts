@@ -51,6 +51,7 @@ async function track(servers = git.as('github'), db = openTestDatabase()) {
       namespace: 'demo',
       pipeline: { name: 'change' },
       spec: { objective: 'Upgrade\0' },
+      status: {},
     };
     return store.add(
       {

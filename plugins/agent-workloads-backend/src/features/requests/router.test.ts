@@ -578,7 +578,7 @@ describe('withdrawing', () => {
 
   it('lets a service withdraw only its own request, any number of times', async () => {
     const { id } = (await ask({}, service('ci'))).body;
-    expect((await withdraw(id, service('nightly'))).status).toBe(403);
+    expect((await withdraw(id, service('nightly'))).status).toBe(404);
     expect(api.failedEvents).toEqual(['approval-withdraw']);
     const { body } = await withdraw(id, service('ci'));
     expect(body).toMatchObject({

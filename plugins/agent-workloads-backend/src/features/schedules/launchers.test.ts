@@ -11,7 +11,9 @@ import { JobCheck } from '../jobs/JobCheck';
 import { reconcileSchedule } from './reconcileSchedule';
 
 const RISK = 'group:default/risk';
-const DENIAL = `Only ${RISK} or the service ci can launch restore`;
+const WHO_CAN = `Only ${RISK} or the service ci can`;
+const DENIAL = `${WHO_CAN} launch restore in demo`;
+const SCHEDULE_DENIAL = `${WHO_CAN} schedule restore in demo`;
 const PLACE = { cluster: 'embedded', namespace: 'demo' };
 const LAUNCH = {
   ...PLACE,
@@ -70,7 +72,10 @@ it('lets only launchers launch, preview and schedule', async () => {
     ['/workloads', LAUNCH, 201],
     ['/schedules', { launch: LAUNCH, timing: TIMING }, 201],
   ] as const) {
-    await expectDenial(call(ADA, 'post', path, body));
+    await expectDenial(
+      call(ADA, 'post', path, body),
+      path === '/schedules' ? SCHEDULE_DENIAL : DENIAL,
+    );
     await call(GRACE, 'post', path, body).expect(status);
   }
   expect(api.store.workloads.list()).toHaveLength(1);
@@ -201,7 +206,7 @@ describe('a schedule', () => {
       call(ADA, 'post', `${SCHEDULE}/runs`, { generation: 1 }),
     );
     await expectDenial(change(1, { schedule: '* * * * *' }));
-    await expectDenial(change(1, { suspend: true }, LAUNCH));
+    await expectDenial(change(1, { suspend: true }, LAUNCH), SCHEDULE_DENIAL);
     const { body } = await change(1, { suspend: true }).expect(200);
     expect(body.refusals).toEqual({ run: DENIAL, change: DENIAL });
     await expectDenial(change(2, { suspend: false }));
@@ -212,7 +217,7 @@ describe('a schedule', () => {
     const user = await api.catalog.getEntityByRef('user:default/grace');
     if (user) user.relations = [];
     expect(await reconcile()).toContain(
-      `user:default/grace, who may not launch it now. ${DENIAL}`,
+      `user:default/grace, who may not launch it now. ${WHO_CAN} launch restore`,
     );
     await new JobCheck(api.services, api.store).run(
       AbortSignal.timeout(60_000),

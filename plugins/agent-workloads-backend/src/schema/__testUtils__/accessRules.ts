@@ -230,7 +230,7 @@ export const ACCESS_RULES: Record<string, AccessRule> = {
   takeOffer: inPerson(
     ['environment.read', 'read', 'pipeline.govern'],
     async ({ call }) => {
-      const { id } = await call('previewRule', ruleDraft, LINUS);
+      const { id } = await call('previewRule', ruleDraft);
       return { ...pipeline, body: { ...ruleDraft.body, id } };
     },
     LINUS,

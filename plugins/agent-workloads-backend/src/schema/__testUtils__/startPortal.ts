@@ -45,7 +45,9 @@ export const ADMINISTRATOR = 'user:default/root';
 export const OWNER = 'group:default/platform';
 const TEAMS: Partial<Record<string, string>> = {
   'user:default/ada': OWNER,
+  'user:default/abe': OWNER,
   'user:default/eve': 'group:default/other',
+  'user:default/eli': 'group:default/other',
 };
 
 type Action = Parameters<BackstageServices['actionsRegistry']['register']>[0];
@@ -60,8 +62,10 @@ export async function startPortal(
   namespace: string,
   {
     administrators = ['*', LISTED_SERVICE, UNLISTED_SERVICE],
+    governors = [],
     ...engines
   }: Engines & {
+    governors?: string[];
     /** By default, only the policy limits callers. */ administrators?: string[];
   },
 ) {
@@ -106,6 +110,7 @@ export async function startPortal(
         cluster: 'embedded',
         namespace: 'demo',
         services: [LISTED_SERVICE],
+        governors,
         requiredClaim: REQUIRED_CLAIM,
       },
     },

@@ -8,7 +8,7 @@ import {
   redactName,
   type Disclosure,
 } from '../../domain/run/masking/redactText';
-import { describeHidden, redactMessage } from './disclosure';
+import { HIDDEN_TEXT, redactMessage } from './disclosure';
 import { mapImages } from './maskValues';
 
 // Each function leaves out of a view what `getDisclosure` doesn't allow.
@@ -49,7 +49,6 @@ export function redactGate(gate: GateView, disclosure: Disclosure): GateView {
 
 export function redactNode(node: NodeView, disclosure: Disclosure): NodeView {
   const { suspend, blocked } = node;
-  const hidden = describeHidden(disclosure);
   const redact = <T extends Pick<NodeView, 'phase' | 'message'>>(
     step: T,
   ): T => {
@@ -59,7 +58,7 @@ export function redactNode(node: NodeView, disclosure: Disclosure): NodeView {
     const isHidden = mayBeLog && !(disclosure.values && disclosure.logs);
     return {
       ...step,
-      message: isHidden ? hidden : redactMessage(step.message, disclosure),
+      message: isHidden ? HIDDEN_TEXT : redactMessage(step.message, disclosure),
     };
   };
   const shown = { ...redact(node), tries: node.tries?.map(redact) };
@@ -69,8 +68,8 @@ export function redactNode(node: NodeView, disclosure: Disclosure): NodeView {
     displayName: redactName(node.displayName, disclosure),
     inputs: undefined,
     outputs: undefined,
-    pod: mapImages(node, () => hidden),
-    blocked: blocked && { message: hidden },
+    pod: mapImages(node, () => HIDDEN_TEXT),
+    blocked: blocked && { message: HIDDEN_TEXT },
     // Argo fills parameters into the description of a Workflow.
     suspend: suspend && {
       ...suspend,

@@ -6,7 +6,9 @@ import type {
 import {
   AuthorizeResult,
   type PolicyDecision,
+  type QueryPermissionRequest,
 } from '@backstage/plugin-permission-common';
+import DataLoader from 'dataloader';
 import type { Clock } from '../../runtime/Clock';
 import { computeDigest } from '../../domain/digest';
 
@@ -20,8 +22,8 @@ const DENIED = { result: AuthorizeResult.DENY } as const;
 interface TokenCacheEntry {
   /** Expiry time, in epoch milliseconds. */
   until: number;
-  /** By permission. */
-  decisions: Map<string, Promise<PolicyDecision>>;
+  /** By permission. Concurrent questions go out as one call. */
+  decisions?: DataLoader<QueryPermissionRequest, PolicyDecision, string>;
   user?: ReturnType<UserInfoService['getUserInfo']>;
 }
 
@@ -56,10 +58,7 @@ export function withReadAuthCache({
       if (until > now && cache.size <= MAX_TOKENS) break;
       cache.delete(key);
     }
-    const answers = cache.get(cacheKey) ?? {
-      until: now + CACHE_TTL_MS,
-      decisions: new Map(),
-    };
+    const answers = cache.get(cacheKey) ?? { until: now + CACHE_TTL_MS };
     cache.set(cacheKey, answers);
     return answers;
   }
@@ -81,31 +80,19 @@ export function withReadAuthCache({
       authorize: (requests, options) =>
         permissions.authorize(requests, options),
       async authorizeConditional(requests, options) {
-        const decisions = getCacheEntry(options?.credentials)?.decisions;
-        if (!decisions)
-          return permissions.authorizeConditional(requests, options);
-        const uncached = requests.filter(
-          request => !decisions.has(request.permission.name),
-        );
-        if (uncached.length > 0) {
-          const pending = permissions.authorizeConditional(uncached, options);
-          uncached.forEach((request, index) =>
-            decisions.set(
-              request.permission.name,
-              pending.then(answers => answers[index] ?? DENIED),
-            ),
-          );
-          pending.catch(() =>
-            uncached.forEach(request =>
-              decisions.delete(request.permission.name),
-            ),
-          );
-        }
-        return Promise.all(
-          requests.map(
-            request => decisions.get(request.permission.name) ?? DENIED,
-          ),
-        );
+        const entry = getCacheEntry(options?.credentials);
+        if (!entry) return permissions.authorizeConditional(requests, options);
+        const decisions = (entry.decisions ??= new DataLoader(
+          async batch => {
+            const answers = await permissions.authorizeConditional(
+              [...batch],
+              options,
+            );
+            return batch.map((_, index) => answers[index] ?? DENIED);
+          },
+          { cacheKeyFn: request => request.permission.name },
+        ));
+        return Promise.all(requests.map(request => decisions.load(request)));
       },
     },
     userInfo: {

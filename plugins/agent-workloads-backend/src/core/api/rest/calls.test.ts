@@ -40,6 +40,7 @@ function putProposal() {
 
 it('finds the person, the workload and the permissions once for an approval', async () => {
   const { nodeId, evidenceDigest } = putProposal();
+  api.services.liveWorkloads.list.read(api.clock.now());
   const fromCluster = jest.spyOn(api.store, 'readWorkload');
   const fromCache = jest.spyOn(api.store.workloads, 'get');
   const { status } = await request(api.server)
@@ -68,8 +69,8 @@ it('finds the person and the template once for a launch', async () => {
   expect(status).toBe(201);
   // One question is about the namespace, the other about the new workload.
   expect(api.calls.sort()).toEqual(['permissions', 'permissions', 'user info']);
-  // The other two are for the title and the target in the answer.
-  expect(templates).toHaveBeenCalledTimes(3);
+  // The others are for the pipeline's owner, and for the title and the target in the answer.
+  expect(templates).toHaveBeenCalledTimes(5);
 });
 
 it.each([

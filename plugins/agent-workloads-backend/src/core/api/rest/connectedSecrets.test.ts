@@ -312,7 +312,7 @@ it('shows no line of a log without the permission for logs', async () => {
   await deny('log.read');
   expect(await findLeaks(LOG_LINE)).toEqual([]);
   expect((await call('get', RUN)).body.message).toContain(
-    `Step create(0:${VALUE}): *** (you need the permission agentworkload.log.read)`,
+    `Step create(0:${VALUE}): *** (hidden)`,
   );
 }, 60_000);
 

@@ -211,7 +211,7 @@ describe('POST /clusters/{cluster}/pipelines/lint', () => {
       namespace: 'demo',
     });
     expect(status).toBe(403);
-    expect(body.error.message).toContain('embedded/demo');
+    expect(body.error.message).toContain('check pipelines in demo');
     expect((await lint({ manifest: {} })).status).toBe(200);
   });
 

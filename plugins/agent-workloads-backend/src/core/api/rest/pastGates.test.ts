@@ -98,14 +98,10 @@ it('hides what the caller may not read', async () => {
   expect((await get('/report')).all.gates).toBe(0);
 });
 
-it('does not name a hidden workload where the next page begins', async () => {
+it('has no next page of hidden gates, whose cursor would name a workload', async () => {
   await Promise.all(Array.from({ length: 1_000 }, (_, n) => ended(n)));
   api.decisions['agentworkload.read'] = { result: AuthorizeResult.DENY };
-  const { items, nextCursor } = await get('/decided');
-  expect(items).toEqual([]);
-  expect(nextCursor).toMatch(/ $/);
-  const next = await get(`/decided?cursor=${encodeURIComponent(nextCursor)}`);
-  expect(next).toEqual({ items: [] });
+  expect(await get('/decided')).toEqual({ items: [] });
 });
 
 it('reports how gates ended, by pipeline, approvers and rule', async () => {

@@ -130,7 +130,7 @@ describe('launching in some namespaces', () => {
     const { body, status } = await launch('secret');
     expect(status).toBe(403);
     expect(body.error.message).toContain(
-      'in embedded/secret: the permission agentworkload.create is missing there',
+      'You need the permission agentworkload.create to launch visual-analysis-template in secret',
     );
     expect(api.store.workloads.list('secret')).toEqual([]);
   });
@@ -158,7 +158,7 @@ describe('launching in some namespaces', () => {
       {
         namespace: 'secret',
         problems: [
-          "You can't launch runs in secret. You need the permission agentworkload.create there",
+          'You need the permission agentworkload.create to launch visual-analysis-template in secret',
         ],
       },
     ]);

@@ -43,9 +43,10 @@ export class LiveReaders {
     { metadata, status = {} }: AgentWorkload,
   ): readonly string[] {
     const { namespace, name, uid } = metadata;
-    const entry = this.#entries.get(uid) ?? { readers: [] };
+    const known = this.#entries.get(uid);
+    const entry = known ?? { readers: [] };
     // Nothing would remove the entry of a workload that has left the cache.
-    if (store.workloads.get(metadata)?.metadata.uid === uid)
+    if (!known && store.workloads.get(metadata)?.metadata.uid === uid)
       this.#entries.set(uid, entry);
     this.#add(entry, { cluster: store.name, namespace, name }, [
       ...listServiceReaders(metadata),

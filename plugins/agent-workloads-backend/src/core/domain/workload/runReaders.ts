@@ -53,5 +53,9 @@ export function listServiceReaders({
   annotations,
 }: Pick<ObjectMeta, 'annotations'>): string[] {
   const subject = annotations?.[ANNOTATIONS.requestingService];
-  return subject && !/\s/.test(subject) ? [`${SERVICE_READER}${subject}`] : [];
+  // Whoever may edit workloads could otherwise open a user's request to a service.
+  const hasRequester = annotations?.[ANNOTATIONS.requestedBy] !== undefined;
+  return subject && !hasRequester && !/\s/.test(subject)
+    ? [`${SERVICE_READER}${subject}`]
+    : [];
 }

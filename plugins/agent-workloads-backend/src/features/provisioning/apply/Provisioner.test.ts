@@ -233,10 +233,7 @@ describe('a pipeline with a budget', () => {
   });
 
   it.each([
-    [
-      { ...BY, mayGovern: (): boolean => false },
-      'agentworkload.pipeline.govern',
-    ],
+    [{ ...BY, mayGovern: (): boolean => false }, 'Only administrators'],
     [delegated, 'Only a person'],
   ])(
     'can be lowered, but raised only by a person who governs it',
@@ -293,7 +290,7 @@ describe('for somebody who may not change what decides in pipelines', () => {
         expect.objectContaining({
           outcome: 'failed',
           message: expect.stringMatching(
-            /changes its entrypoint\. .* permission agentworkload\.pipeline\.govern in team-a/,
+            /changes its entrypoint\. Only administrators can do that in team-a/,
           ),
         }),
       ]);
@@ -324,7 +321,7 @@ describe('for somebody who may not change what decides in pipelines', () => {
       ]) {
         const result = await provisioner()[what]({ manifests }, launcher);
         expect(result.objects.at(-1)?.message).toMatch(
-          /the Secret bank\. .* agentworkload\.pipeline\.govern/,
+          /the Secret bank\. .* ask administrators/,
         );
         expect(objects.get(kind, 'pipeline', namespace)?.spec).toEqual(spec);
         expect((await provisioner().plan({ manifests }, BY)).complete).toBe(

@@ -4,6 +4,8 @@ import { describeFormRestrictions } from './describeFormRestrictions';
 
 const APPROVAL = ['mode', 'approvers', 'requiredApprovals'];
 const WITH_OWNER = [...APPROVAL, 'owner'];
+const refusal =
+  'Only administrators can change who approves, or raise the budget';
 const AUTHOR = 'user:default/author';
 
 it.each([
@@ -12,21 +14,30 @@ it.each([
     'author',
     AUTHOR,
     'runUsd',
-    { lockedFields: APPROVAL, cappedFields: ['runUsd'] },
+    { lockedFields: APPROVAL, cappedFields: ['runUsd'], refusal },
   ],
   [
     'author',
     AUTHOR,
     'monthUsd',
-    { lockedFields: WITH_OWNER, cappedFields: ['monthUsd'] },
+    { lockedFields: WITH_OWNER, cappedFields: ['monthUsd'], refusal },
   ],
   [
     'member',
     AUTHOR,
     'runUsd',
-    { lockedFields: WITH_OWNER, cappedFields: ['runUsd'] },
+    { lockedFields: WITH_OWNER, cappedFields: ['runUsd'], refusal },
   ],
-  ['outsider', AUTHOR, 'runUsd', { locked: true }],
+  [
+    'outsider',
+    AUTHOR,
+    'runUsd',
+    {
+      locked: true,
+      refusal:
+        'Only members of its owner and administrators can change this pipeline',
+    },
+  ],
   ['outsider', 'argocd-controller', 'runUsd', {}],
 ])(
   'describes the form for the %s of a pipeline by %s with %s',

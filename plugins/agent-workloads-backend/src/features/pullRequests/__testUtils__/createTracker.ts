@@ -25,6 +25,7 @@ const RUN = {
   namespace: 'test',
   pipeline: { name: 'change-component' },
   spec: { objective: 'Test' },
+  status: {},
 } as AttemptRecord;
 
 /** The real poller, store and budget for `npm run test:git-server`, with a database in memory. */
