@@ -136,6 +136,8 @@ export async function assertTeamsAreSeparate(adopter: Adopter, urls: Urls) {
   await shell(`${kubectl} create -f - <<'END'${SALARIES}END`);
   const { run, uid } = await findRun(owner.client, 'backup-salaries');
   await expect(async () => {
+    const { nodes } = await owner.client.getAttempt(run, 1);
+    expect(nodes).toMatchObject([{ phase: 'Running' }]);
     expect(await readLog(owner.client, run)).toContain(LOG_LINE);
   }).toPass(PATIENCE);
   expect((await owner.client.getAttempt(run, 1)).parameters).toMatchObject([
