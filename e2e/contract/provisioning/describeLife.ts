@@ -28,7 +28,7 @@ export interface LifeCluster extends Omit<ProvisionedCluster, 'authorizes'> {
 const PATIENCE_MS = 60_000;
 const NEW = 'a new environment';
 /** These have today's template. Remove a release from here when the template changes. */
-const UP_TO_DATE = [NEW, '964efdf1'];
+const UP_TO_DATE = [NEW];
 const WITH_VULNERABLE_LITELLM = ['0a21568', 'c36184e4', '15110028'];
 const MADE = { title: 'Market', owner: 'group:default/market' };
 const SHARED = { s3: 'shared', postgres: 'shared' };
