@@ -35,11 +35,16 @@ base() { # base FOLDER: what every root file system wants
   [ ! -f /etc/ssl/certs/ca-certificates.crt ] || install -D -m 644 /etc/ssl/certs/ca-certificates.crt "$1/etc/ssl/certs/ca-certificates.crt"
 }
 
-libraries() { # libraries FOLDER PROGRAM...: copies the shared libraries that the programs need, to the paths that they name
-  local folder=$1 library
+libraries() { # libraries FOLDER PROGRAM...: copies the shared libraries that the programs need
+  local folder=$1 library target
   shift
   ldd "$@" | awk '/=> \//{print $3} /^\t\/lib/{print $1}' | sort -u | while read -r library; do
-    [ -e "$folder$library" ] || install -D -m 755 "$library" "$folder$library"
+    # An image has no ld.so.cache, so its loader only searches the standard folders.
+    case $library in
+    /lib* | /usr/lib*) target=$library ;;
+    *) target=/usr/lib/${library##*/} ;;
+    esac
+    [ -e "$folder$target" ] || install -D -m 755 "$library" "$folder$target"
   done
 }
 
