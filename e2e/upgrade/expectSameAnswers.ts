@@ -115,6 +115,9 @@ const updated = (file: string, answer: unknown) =>
         .replace('that visits a site', 'with a target URL');
       return { ...value, title };
     }
+    // The template of environments is newer than that of any release.
+    if (key === 'outdated' && value[0]?.type === 'value')
+      return [{ type: 'template' }, ...value];
     // One run of this recording is held back by Argo, and 0.7.0 counted it as running.
     if (file === '964efdf1.tar.br' && value?.counts?.running === 4)
       return { ...value, counts: { ...value.counts, running: 3 } };

@@ -4,6 +4,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { isWaiting, type Person } from '../Person';
+import { describeReleasedForm } from './generatedPipeline/describeReleasedForm';
 import { approveUntilEnded } from './launch';
 import { UPGRADED_RELEASES } from './product';
 import { refreshGroups } from './refreshGroups';
@@ -14,10 +15,7 @@ const ADAM = [
   'group:default/approvers',
   'group:default/release-managers',
 ];
-/** The oldest and the newest. `upgrade.test.ts` opens all of them. */
-const RECORDINGS = UPGRADED_RELEASES.filter(
-  (_, index, all) => index === 0 || index === all.length - 1,
-).map(release => `${release}.tar.br`);
+const RECORDINGS = UPGRADED_RELEASES.map(release => `${release}.tar.br`);
 
 async function listHistory({ client }: Person): Promise<WorkloadSummary[]> {
   const { items, nextCursor } = await client.listWorkloads({
@@ -90,4 +88,6 @@ describe.each(RECORDINGS)('the data of %s, without any upgrade step', file => {
     );
     expect(state, message).toBe('Completed');
   });
+
+  describeReleasedForm(file, () => product.people);
 });

@@ -18,7 +18,6 @@ import { describeFailedRuns } from './failedRuns/describeFailedRuns';
 import { describeFailingCron } from './failingCron/describeFailingCron';
 import { describeFormSchedule } from './formSchedule/describeFormSchedule';
 import { describeGeneratedPipeline } from './generatedPipeline/describeGeneratedPipeline';
-import { describeReleasedForm } from './generatedPipeline/describeReleasedForm';
 import { describeHeldApproval } from './heldApproval/describeHeldApproval';
 import { approveUntilEnded, isEnded, PIPELINE, runNow } from './launch';
 import { describeOlderEnvironment } from './olderEnvironment/describeOlderEnvironment';
@@ -313,7 +312,6 @@ describe.each(RECORDINGS)('the data of %s', file => {
   }
 
   const getPeople = () => product.people;
-  describeReleasedForm(file, getPeople);
   if (!WITHOUT_STOPS.includes(file)) {
     describeEmergencyStop(getPeople);
     describeBudget(getPeople);

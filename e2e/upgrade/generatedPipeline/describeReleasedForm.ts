@@ -103,7 +103,7 @@ export function describeReleasedForm(
 
         const approvers = [...shown.approvers, 'user:default/rita'];
         await expect(change({ approvers })).rejects.toThrow(
-          'This changes its approval floor, its approval defaults. You need',
+          'This changes its approval floor, its approval defaults. Only group:default/platform',
         );
         const act = { ...shown.act, command: 'echo changed' };
         await change({ act });
