@@ -2,7 +2,7 @@ const PAGE_SIZE = 200;
 const ATTEMPT_KEY = ['cluster_uid', 'workload_uid', 'attempt'];
 const GATE_KEY = ['workflow_uid', 'node_id'];
 const READERS =
-  'The approvers who were asked, and the service that requested the run, each between spaces';
+  "The approvers who were asked, and the service or the attempts' users that requested the run, each between spaces";
 const PRIVATE_KIND =
   'environment or request. Null for a run of a connected namespace';
 
@@ -55,6 +55,9 @@ async function fillAttempts(knex) {
   );
   const readersByRun = new Map();
   const attempts = [];
+  const repeated = new Set(
+    await knex('attempts').where('attempt', 2).pluck('workload_uid'),
+  );
   // An outside run without a gate has neither readers nor a kind.
   const query = knex('attempts').whereNull('gateless_finished_at');
   for await (const [key, record] of readRecords(query, ATTEMPT_KEY)) {
@@ -68,6 +71,8 @@ async function fillAttempts(knex) {
       for (const terms of [gate.terms, gate.revision?.terms])
         for (const ref of listApprovers(terms, gate.escalation))
           readers.add(ref);
+    if (requester && repeated.has(workloadUid))
+      readers.add(`requester:${requester.toLowerCase()}`);
     if (callers.has(workloadUid)) {
       // The oldest requests have no caller. Without a requester, one of `approvals.services` has made them.
       const caller = callers.get(workloadUid) ?? (requester ? '' : 'service *');

@@ -483,6 +483,33 @@ describe('in a connected namespace', () => {
     ).toBe(200);
   });
 
+  it('leaves a launcher their run when its team repeats it', async () => {
+    await start({
+      templates: [{ name: '*', parameters: ['*'], launchers: ['*'] }],
+    });
+    const path = { name: 'own' };
+    const listFiles = (who: string) =>
+      statusOf(who, 'listArtifacts', { path: { ...path, attempt: 2 } });
+    await launch(EVE, 'own');
+    await advance();
+    await send(EVE, 'stopRun', { path, body: STOP });
+    await advance();
+    expect((await runAgain(ABE, 'own')).status).toBe(200);
+    await advance();
+    const { body } = await send(EVE, 'getWorkload', { path });
+    expect(body).toMatchObject({ attempt: 2, owner: OWNER, requester: ABE });
+    expect([await listFiles(EVE), await listFiles(ELI)]).toEqual([200, 403]);
+    expect(
+      await statusOf(EVE, 'stopRun', { path, body: { ...STOP, attempt: 2 } }),
+    ).toBe(200);
+    await advance();
+    expect(
+      await statusOf(EVE, 'deleteWorkload', { path, query: { uid: body.uid } }),
+    ).toBe(200);
+    await advance();
+    expect([await listFiles(EVE), await listFiles(ELI)]).toEqual([200, 403]);
+  });
+
   it('leaves a schedule to its requester and the owner', async () => {
     await start({
       templates: [{ name: '*', parameters: ['*'], launchers: ['*'] }],
@@ -501,11 +528,14 @@ describe('in a connected namespace', () => {
         verb => `Only ${OWNER} can ${verb} this schedule`,
       ),
     );
+    expect(await statusOf(ADA, 'changeSchedule', { path, body: suspend })).toBe(
+      200,
+    );
     expect((await send(EVE, 'getSchedule', { path })).body.refusals).toEqual(
       {},
     );
     expect(
-      await statusOf(EVE, 'runSchedule', { path, body: { generation: 1 } }),
+      await statusOf(EVE, 'runSchedule', { path, body: { generation: 2 } }),
     ).toBe(201);
     expect(
       await statusOf(ADA, 'deleteSchedule', { path, query: { uid } }),

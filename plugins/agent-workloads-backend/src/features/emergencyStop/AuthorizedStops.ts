@@ -213,7 +213,11 @@ export class AuthorizedStops {
     const caller = await this.#resolve(call, { fresh: true });
     const person = assertPerson(caller, 'Only users can revoke approvals');
     const stop = await this.#find(id, caller);
-    getReleaseCheck(caller.stoppable, stop).assertAllowed();
+    getReleaseCheck(
+      caller.stoppable,
+      stop,
+      'revoke the approvals that this stop holds',
+    ).assertAllowed();
     if (!request.ids?.length && !request.allNotReceived)
       throw new InputError('Say what to revoke: set ids, or allNotReceived');
     if (stop.releasedAt)

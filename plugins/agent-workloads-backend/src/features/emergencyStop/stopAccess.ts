@@ -46,6 +46,7 @@ export function authorizeStop(
 export function getReleaseCheck(
   stoppable: NamespaceDecision,
   { scope, owner, by }: StoredStop,
+  what: string = 'release this stop',
 ): { findRefusal(): string | undefined; assertAllowed(): void } {
   const { roles } = stoppable;
   const place = toNamespaceScope(scope);
@@ -59,7 +60,6 @@ export function getReleaseCheck(
     by === roles.person?.userEntityRef &&
     includesLauncher(owners, roles.caller);
   const allowed = requirePolicyFor(stoppable, scope, isOwn ? owners : teams);
-  const what = 'release this stop';
   return {
     findRefusal: () => allowed.findRefusal(place, what),
     assertAllowed: () => allowed.assertAllowed(place, what),

@@ -32,6 +32,7 @@ import {
 import {
   computeScheduleDigest,
   sealScheduleRequester,
+  verifyScheduleRequester,
 } from '../../core/domain/workload/seals/schedule';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
@@ -199,7 +200,12 @@ export async function updateSchedule(
       ? await prepareWorkloadChange(context, schedule, ref, launch, person)
       : { workloadTemplate: schedule.spec.workloadTemplate };
     const spec = { ...timing, workloadTemplate };
-    const by = person.userEntityRef;
+    // A launcher keeps their schedule when its team suspends it.
+    const kept =
+      !launch && isOnlySuspended(schedule.spec, spec)
+        ? verifyScheduleRequester(context.sealer, store.clusterUid, schedule)
+        : undefined;
+    const by = kept?.by ?? person.userEntityRef;
     const changed = withSpec(
       context,
       { store, schedule },
@@ -211,6 +217,16 @@ export async function updateSchedule(
       warnings,
     });
   });
+}
+
+function isOnlySuspended(
+  before: AgentWorkloadSchedule['spec'],
+  after: AgentWorkloadSchedule['spec'],
+): boolean {
+  return (
+    computeScheduleDigest({ ...before, suspend: true }) ===
+    computeScheduleDigest(after)
+  );
 }
 
 export async function deleteSchedule(

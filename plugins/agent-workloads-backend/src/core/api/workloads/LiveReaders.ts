@@ -1,6 +1,7 @@
 import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   listGateReaders,
+  listRequesterReaders,
   listServiceReaders,
   SERVICE_READER,
 } from '../../domain/workload/runReaders';
@@ -74,7 +75,11 @@ export class LiveReaders {
       .get({ clusterUid, workloadUid: uid, attempt: Math.max(1, attempt - 1) })
       .then(
         record =>
-          record && this.#add(entry, resource, listRecordReaders(record)),
+          record &&
+          this.#add(entry, resource, [
+            ...listRecordReaders(record),
+            ...listRequesterReaders(record.requester),
+          ]),
         () => (entry.loading = undefined),
       );
     await entry.loading;

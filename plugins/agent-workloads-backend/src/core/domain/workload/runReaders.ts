@@ -20,6 +20,13 @@ export const SERVICE_READER = 'service:';
 /** The reader of a request that a service made before the backend recorded which one. */
 export const UNKNOWN_SERVICE_READER = `${SERVICE_READER}*`;
 
+/** Marks a reader who requested one attempt of a run that has several. They keep a requester's rights when a colleague repeats it. */
+export const REQUESTER_READER = 'requester:';
+
+export function listRequesterReaders(requester?: string | null): string[] {
+  return requester ? [`${REQUESTER_READER}${requester.toLowerCase()}`] : [];
+}
+
 export function getPrivateKind(
   { usesConnection }: RunKind,
   spec: Pick<AgentWorkloadSpec, 'orchestration'>,

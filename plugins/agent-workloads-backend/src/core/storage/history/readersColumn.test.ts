@@ -108,7 +108,10 @@ describe.each(databases.eachSupportedId())(
         clusterUid: 'c1',
         workloadUid: 'run',
       });
-      expect(records.map(({ readers }) => readers)).toEqual([[RISK], [LEGAL]]);
+      expect(records.map(({ readers }) => readers)).toEqual([
+        [RISK, `requester:${ADA}`],
+        [LEGAL, `requester:${ADA}`],
+      ]);
       expect(await listNames(RISK)).toEqual(['run']);
       expect(await listNames('group:default/ris')).toEqual([]);
     });
@@ -122,7 +125,10 @@ describe.each(databases.eachSupportedId())(
       };
       const records = [
         anAttempt('again', ['Group:default/Risk']),
-        anAttempt('again', [LEGAL], { attempt: 2 }),
+        anAttempt('again', [LEGAL], {
+          attempt: 2,
+          requester: 'user:default/Grace',
+        }),
         anAttempt('connected', [RISK], { trace }),
         anAttempt('request', [LEGAL], { spec: REQUEST_SPEC }),
         ...Array.from({ length: 250 }, (_, index) =>

@@ -3,8 +3,8 @@ import { listGateReaders } from '../../domain/workload/runReaders';
 import type { AttemptRecord } from './records';
 import { isStorable } from './storable';
 
-// The column `readers` lists who may read a run as its approver, or as the service that requested it. Each entry is
-// between spaces.
+// The column `readers` lists who may read a run as its approver, as the service that requested it, or as the requester
+// of another attempt. Each entry is between spaces.
 
 export function listRecordReaders({
   readers = [],

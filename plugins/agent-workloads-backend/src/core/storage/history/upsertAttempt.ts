@@ -1,4 +1,5 @@
 import type { Knex } from 'knex';
+import { listRequesterReaders } from '../../domain/workload/runReaders';
 import { type AttemptRow, KEY, TABLE, toAttemptRow } from './attemptRow';
 import { parseReadersColumn, toReadersColumn } from './readersColumn';
 import type { AttemptKey, AttemptRecord } from './records';
@@ -23,10 +24,16 @@ export async function upsertAttempt(
     return;
   }
   await db.transaction(async tx => {
-    // Whoever is asked in one attempt may read them all.
-    const stored = await selectAttempts(tx, record).distinct('readers');
+    // Whoever requested one attempt, or was asked in it, may read them all.
+    const stored = await selectAttempts(tx, record).distinct(
+      'readers',
+      'requester',
+    );
     const readers = toReadersColumn(
-      [row, ...stored].flatMap(each => parseReadersColumn(each.readers)),
+      [row, ...stored].flatMap(each => [
+        ...parseReadersColumn(each.readers),
+        ...listRequesterReaders(each.requester),
+      ]),
     );
     await writeAttempt(tx, record, { ...row, readers }, replacesEnded);
     await selectAttempts(tx, record)

@@ -52,7 +52,12 @@ const runs = fc.record({
   owner: maybe([...GROUPS, ...USERS, 'ci']),
   requester: maybe([...USERS, 'User:default/Ada']),
   approvers: fc.subarray([...GROUPS, ...USERS, 'ci', '*'], { maxLength: 2 }),
-  service: maybe(['service:ci', 'service:*', 'service:other']),
+  service: maybe([
+    'service:ci',
+    'service:*',
+    'service:other',
+    ...USERS.map(user => `requester:${user}`),
+  ]),
 });
 const callers = fc.oneof(
   fc.record({

@@ -14,6 +14,8 @@ import {
 } from '../../../domain/pipeline/connected/launchers';
 import { groupBy } from '../../../domain/groupBy';
 import {
+  listRequesterReaders,
+  REQUESTER_READER,
   SERVICE_READER,
   UNKNOWN_SERVICE_READER,
 } from '../../../domain/workload/runReaders';
@@ -71,11 +73,21 @@ export function listRunHolders(
   ].filter(isUserOrGroup);
   const holders = [
     ...owners,
-    ...[run.requester ?? ''].filter(ref => /^user:/i.test(ref)),
+    ...listRequesters(run),
     ...(roles.includes('operators') && !isRequest ? team.operators : []),
     ...(roles.includes('readers') ? toReaderEntries(run, approvals) : []),
   ];
   return { lists: [holders], contacts: owners };
+}
+
+function listRequesters({
+  requester = '',
+  readers = [],
+}: WorkloadResource): string[] {
+  const others = readers
+    .filter(reader => reader.startsWith(REQUESTER_READER))
+    .map(reader => reader.slice(REQUESTER_READER.length));
+  return [requester, ...others].filter(ref => /^user:/i.test(ref));
 }
 
 function toReaderEntries(
@@ -84,6 +96,7 @@ function toReaderEntries(
 ): string[] {
   return readers.flatMap(reader => {
     if (reader === UNKNOWN_SERVICE_READER) return services;
+    if (reader.startsWith(REQUESTER_READER)) return [];
     if (!reader.startsWith(SERVICE_READER)) return reader;
     const subject = reader.slice(SERVICE_READER.length);
     return isUserOrGroup(subject) ? [] : subject;
@@ -109,9 +122,12 @@ export function buildRunFilter(
     ...teams.flatMap(team => wherePipelineIsOwned(team, caller)),
     ...(roles.includes('everybody') ? wherePublic(teams) : []),
   ];
-  const readers = roles.includes('readers')
-    ? listReaderKeys(caller, refs, approvals)
-    : [];
+  const readers = [
+    ...users.flatMap(listRequesterReaders),
+    ...(roles.includes('readers')
+      ? listReaderKeys(caller, refs, approvals)
+      : []),
+  ];
   return {
     anyOf: [
       { allOf: [{ anyOf: shared }, { not: whereRequest(approvals) }] },
