@@ -70,7 +70,14 @@ const PLACES: Record<string, Place> = {
   },
   'a connected namespace': {
     connection: {},
-    content: [/E-1042/, /E-1043/, /E-1000/, /"Refund"/, /Refunding/],
+    content: [
+      /E-1042/,
+      /E-1043/,
+      /E-1000/,
+      /"Refund"/,
+      /Refunding/,
+      /Amount is right/,
+    ],
   },
 };
 

@@ -110,7 +110,11 @@ export async function startBusyPortal(
   // Argo names a pod after its run, template and node.
   store.podLogs.set('waiting-1-work', () => [Buffer.from('Refunding')]);
   const { path, gate } = findRun('approved');
-  const decision = { decision: 'approve', evidenceDigest: gate.evidenceDigest };
+  const decision = {
+    decision: 'approve',
+    comment: 'Amount is right',
+    evidenceDigest: gate.evidenceDigest,
+  };
   await call('decideGate', { path, body: decision }, GRACE);
   await call('stopRun', {
     path: { name: 'ended' },

@@ -24,7 +24,7 @@ export function redactGateName<T extends { name: string; title?: string }>(
   };
 }
 
-/** Answers become the outputs of the gate's step, and a policy's reasons can quote its input. */
+/** Answers become the outputs of the gate's step, and comments and a policy's reasons can quote values. */
 export function redactGate(gate: GateView, disclosure: Disclosure): GateView {
   const { reason, problem, policy, outcome, revision } = gate;
   const redact = (text: string) => redactMessage(text, disclosure);
@@ -42,9 +42,14 @@ export function redactGate(gate: GateView, disclosure: Disclosure): GateView {
       changes: revision.changes.map(redact),
     },
     policy: policy && { ...policy, reasons: [], deniedEdit: undefined },
-    outcome: outcome && { ...outcome, selection: undefined },
-    decisions: gate.decisions.map(each => ({ ...each, selection: undefined })),
+    outcome: outcome && redactDecision(outcome),
+    decisions: gate.decisions.map(redactDecision),
   };
+}
+
+function redactDecision<T extends { comment?: string }>(decision: T): T {
+  const comment = decision.comment && HIDDEN_TEXT;
+  return { ...decision, selection: undefined, comment };
 }
 
 export function redactNode(node: NodeView, disclosure: Disclosure): NodeView {

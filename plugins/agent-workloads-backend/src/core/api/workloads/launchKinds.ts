@@ -124,7 +124,7 @@ function resolveOwner(
   const { userEntityRef, ownershipEntityRefs } = person;
   const owner = requestedOwner || userEntityRef;
   assertMembershipKnown(person, [owner]);
-  const ownRefs = [userEntityRef, ...ownershipEntityRefs];
+  const ownRefs = [...new Set([userEntityRef, ...ownershipEntityRefs])];
   if (!includesRef(ownRefs, owner)) {
     throw new NotAllowedError(
       `You can't launch runs for ${owner}. Choose yourself or one of your groups as owner: ${ownRefs.join(

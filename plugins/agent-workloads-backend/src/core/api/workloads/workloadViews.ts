@@ -152,7 +152,7 @@ export function toWorkloadDetail(
   return {
     ...toWorkloadSummary(snapshot, context),
     objective: spec.objective,
-    ...(feedback && { feedback }),
+    ...(feedback && disclosure.values && { feedback }),
     ...(nextAttempt && { nextAttempt }),
     spec: { ...spec },
     conditions: (status.conditions ?? []).map(condition => ({
