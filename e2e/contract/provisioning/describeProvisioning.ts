@@ -412,7 +412,7 @@ export function describeProvisioning(
       expect((await applyAsRita(aTemplate('ritas')))?.outcome).toBe('created');
       const own = await applyAsRita(other('ritas'));
       expect(own?.outcome).toBe('failed');
-      expect(own?.message).toContain('agentworkload.pipeline.govern');
+      expect(own?.message).toContain('Only administrators');
     });
 
     describe('a pipeline of a team', () => {
@@ -457,7 +457,7 @@ export function describeProvisioning(
             await change(member, { [key]: '{"mode":"Manual"}' }),
           ).toMatchObject({
             outcome: 'failed',
-            message: expect.stringContaining('agentworkload.pipeline.govern'),
+            message: expect.stringContaining('Only administrators'),
           });
         expect(await change(RITA, { [OWNER]: 'sales' })).toMatchObject({
           outcome: 'configured',

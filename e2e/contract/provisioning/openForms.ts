@@ -98,7 +98,7 @@ export function openForms(options: {
     logger: SILENT,
     sharedValues: shared.values,
   });
-  const all = { includes: () => true };
+  const all = { includes: () => true, findRefusal: () => undefined };
   const context = {
     sealer: records.sealer,
     logger: SILENT,

@@ -139,20 +139,22 @@ describe.each(Object.entries(PLACES))('in %s', (_, place) => {
   });
   afterAll(() => portal.stop());
 
-  async function expectHarmless(
+  /** The answers to strangers that are a server error, have the team's content, or changed something. */
+  async function listHarm(
     send: (caller: Caller) => Promise<{ status: number; text: string }>,
   ) {
+    const harm = [];
     for (const [who, caller] of Object.entries(STRANGERS)) {
       const before = await portal.readState();
       const { status, text } = await send(caller);
-      expect({
-        who,
-        text,
-        hasFailed: status >= 500,
-        leaks: [...place.content, /"readers"/].filter(each => each.test(text)),
-        hasChanged: (await portal.readState()) !== before,
-      }).toEqual({ who, text, hasFailed: false, leaks: [], hasChanged: false });
+      const leaks = [...place.content, /"readers"/].filter(each =>
+        each.test(text),
+      );
+      const hasChanged = (await portal.readState()) !== before;
+      if (status >= 500 || leaks.length > 0 || hasChanged)
+        harm.push({ who, status, text, leaks, hasChanged });
     }
+    return harm;
   }
 
   it.each(listOperations())('$id', async operation => {
@@ -163,7 +165,9 @@ describe.each(Object.entries(PLACES))('in %s', (_, place) => {
     const queries = [{}, ...(EXTRA_QUERIES[operation.id] ?? [])];
     for (const extra of queries) {
       const request = { ...call, query: { ...call.query, ...extra } };
-      await expectHarmless(caller => portal.send(operation, request, caller));
+      expect(
+        await listHarm(portal.send.bind(portal, operation, request)),
+      ).toEqual([]);
       if (operation.method === 'get')
         shown.push((await portal.send(operation, request, asUser(ADA))).text);
     }
@@ -175,7 +179,9 @@ describe.each(Object.entries(PLACES))('in %s', (_, place) => {
 
   it.each(Object.entries(TOOL_INPUTS))('the tool %s', async (name, input) => {
     const values = input?.(portal) ?? {};
-    await expectHarmless(caller => portal.callTool(name, values, caller));
+    expect(
+      await listHarm(caller => portal.callTool(name, values, caller)),
+    ).toEqual([]);
   });
 
   // Otherwise the tests above could pass because nobody gets it.

@@ -726,6 +726,11 @@ it.each([
     await start(connection);
     let statements = 0;
     portal.backend.services.db.on('query', () => (statements += 1));
+    async function count(...request: Parameters<typeof send>) {
+      statements = 0;
+      await send(...request);
+      return statements;
+    }
     for (const operation of OPERATIONS.filter(
       ({ method }) => method === 'get',
     )) {
@@ -733,18 +738,13 @@ it.each([
       // A card that is full of live runs doesn't read the archive.
       if (operation.id === 'listEntityWorkloads')
         call.query = { ...call.query, limit: '20' };
-      const count = async (who: string) => {
-        statements = 0;
-        await send(who, operation.id, call);
-        return statements;
-      };
-      const limit = await count(ADMINISTRATOR);
+      const limit = await count(ADMINISTRATOR, operation.id, call);
       for (const who of [ABE, GRACE, EVE])
-        expect([operation.id, who, Math.max(limit, await count(who))]).toEqual([
+        expect([
           operation.id,
           who,
-          limit,
-        ]);
+          Math.max(limit, await count(who, operation.id, call)),
+        ]).toEqual([operation.id, who, limit]);
     }
   },
 );

@@ -6,6 +6,7 @@ import type { Connection } from '../../../domain/pipeline/connected/Connection';
 import type { TemplateName } from '../../../domain/pipeline/connected/listedTemplates';
 import type { Clusters } from '../../../kube/Clusters';
 import { findKnownConnection } from '../../../kube/namespaces/getConnection';
+import { listConnections } from '../../../kube/namespaces/listNamespaces';
 import { findEnvironment } from '../../../kube/templates';
 import type { NamespaceRef } from '../namespaceResource';
 import { readRoleAnnotations } from './readRoleAnnotations';
@@ -62,11 +63,12 @@ export function listTeams(
 ): Team[] {
   return [...clusters.values()]
     .filter(({ name }) => name === (scope.cluster ?? name))
-    .flatMap(({ name: cluster, connections, environments, templates }) => {
+    .flatMap(store => {
+      const { name: cluster, environments, templates } = store;
       const namespaces = scope.namespace
         ? [scope.namespace]
         : new Set([
-            ...connections.keys(),
+            ...listConnections(store).map(({ namespace }) => namespace),
             ...[...environments.list(), ...templates.list()].map(
               ({ metadata }) => metadata.namespace,
             ),
