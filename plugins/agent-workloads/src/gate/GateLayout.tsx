@@ -1,5 +1,6 @@
 import { type ComponentProps, type ReactNode, useRef } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
+import { isRefusal } from '../shared/format/errors';
 import { DecisionCard } from './decision/DecisionCard';
 import { DecisionJump } from './decision/DecisionJump';
 import type { GateReview } from './useGateReview';
@@ -47,6 +48,7 @@ export const GateLayout = ({ review, children, ...cardProps }: Props) => {
           gate={review.gate}
           proposal={dossier.data && { actions: [...actions], questions }}
           decision={decision}
+          isDossierRefused={isRefusal(dossier.error)}
           suspend={review.suspend}
           headingRef={heading}
           {...cardProps}

@@ -213,7 +213,7 @@ export const policyMessages = {
     terms:
       'Up to {{limits}} a day, through {{day}}. It never applies to your own runs.',
     readable:
-      'The values become part of the policy, which everyone who sees the pipeline can read.',
+      'The values become part of the policy, which the pipeline’s owner, its approvers and administrators can read.',
     rego: 'Show the Rego',
     add: 'Add auto-approval rule',
     request: 'Request this rule',

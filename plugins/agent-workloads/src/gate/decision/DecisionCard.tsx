@@ -50,6 +50,8 @@ export const DecisionCard = (props: {
   isDiffLarge?: boolean;
   suspend?: SuspendDetails;
   lacksContext?: boolean;
+  /** The signed record needs the same access. */
+  isDossierRefused?: boolean;
   headingRef: Ref<HTMLHeadingElement>;
   offer?: ReactNode;
 }) => {
@@ -176,7 +178,9 @@ export const DecisionCard = (props: {
         ) : (
           <>
             <DecisionList gate={gate} proposal={proposal} />
-            <SignedRecordButton workload={workload} gate={gate} />
+            {!props.isDossierRefused && (
+              <SignedRecordButton workload={workload} gate={gate} />
+            )}
           </>
         )}
       </div>

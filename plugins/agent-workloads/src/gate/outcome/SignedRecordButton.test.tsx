@@ -1,6 +1,9 @@
 import { act, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import type { GateView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  ApiError,
+  type GateView,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { aGate, aWorkload } from '../../../dev/examples';
 import { RecordedPortal } from '../../../dev/RecordedPortal';
 import { renderPages } from '../../__testUtils__';
@@ -8,6 +11,8 @@ import { renderPages } from '../../__testUtils__';
 const RUN = '/embedded/agent-workloads-demo/competitor-analysis';
 const NOW = Date.now();
 const NAME = 'Download signed record';
+
+afterEach(() => jest.restoreAllMocks());
 
 async function open(state: GateView['state']) {
   const gate = aGate(NOW, { state, viewer: { mayDecide: false } });
@@ -42,5 +47,17 @@ it('offers no record if the portal signs none', async () => {
   await open('Approved');
   await act(async () => keys.mock.results[0]?.value);
   expect(keys).toHaveBeenCalled();
+  expect(screen.queryByRole('button', { name: NAME })).toBeNull();
+});
+
+it('offers no record to a user who may not read the gate', async () => {
+  jest
+    .spyOn(RecordedPortal.prototype, 'getGate')
+    .mockRejectedValue(new ApiError(403, 'Refused'));
+  const gate = aGate(NOW, { state: 'Approved', viewer: { mayDecide: false } });
+  const workloads = [aWorkload(NOW, { gateHistory: [gate] })];
+  await renderPages(`${RUN}/gate`, { workloads });
+  await screen.findByRole('region', { name: 'Decision' });
+  await screen.findAllByText(/Refused/);
   expect(screen.queryByRole('button', { name: NAME })).toBeNull();
 });
