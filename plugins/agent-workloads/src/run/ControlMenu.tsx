@@ -39,7 +39,9 @@ export const ControlMenu = (props: {
   const t = useText();
   const classes = useStyles();
   const [anchor, setAnchor] = useState<HTMLElement>();
-  const stopScope = workload.controls?.emergencyStopScope;
+  const stopScope = workload.connection?.readOnly
+    ? undefined
+    : workload.controls?.emergencyStopScope;
   const [isStopping, setStopping] = useState(false);
   const isGateless = useIsGateless([workload])(workload);
   const close = () => setAnchor(undefined);
