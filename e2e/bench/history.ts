@@ -56,6 +56,7 @@ const VIEWS = [
   `finishedSince=${daysAgo(30)}`,
   `shown=Failed&finishedSince=${daysAgo(1)}`,
 ];
+const LIMITED_VIEWS = ['sort=-began', 'sort=name', 'shown=Failed'];
 const OWN_TEAMS = createAgentWorkloadConditionalDecision(
   agentWorkloadReadPermission,
   {
@@ -99,6 +100,8 @@ function createRow(index: number, size: number): object {
     newest: true,
     summed: true,
     search: '',
+    readers: ` group:default/${team < 2 ? 'risk' : `reviewers-${team}`} `,
+    private_kind: 'environment',
     created_at: time,
     finished_at: time,
     record: JSON.stringify({
@@ -162,9 +165,10 @@ async function measure(
   databases: readonly Knex[],
   decision: PolicyDecision,
   views: readonly string[],
+  administrators?: string[],
 ): Promise<void> {
   const apis = await Promise.all(
-    databases.map(db => startList(0, decision, db)),
+    databases.map(db => startList(0, decision, db, administrators)),
   );
   const urls = apis.map(({ url }) => url);
   try {
@@ -189,9 +193,12 @@ void withDatabases(SIZES.length, async databases => {
   console.log('all allowed');
   await measure(databases, { result: AuthorizeResult.ALLOW }, VIEWS);
   console.log('own teams and runs');
-  await measure(databases, OWN_TEAMS, [
-    'sort=-began',
-    'sort=name',
-    'shown=Failed',
-  ]);
+  await measure(databases, OWN_TEAMS, LIMITED_VIEWS);
+  console.log('an approver of two teams, with the stock policy');
+  await measure(
+    databases,
+    { result: AuthorizeResult.ALLOW },
+    LIMITED_VIEWS,
+    [],
+  );
 });

@@ -49,10 +49,12 @@ export async function startList(
   count: number,
   decision: PolicyDecision,
   db?: Knex,
+  administrators: string[] = ['*'],
 ) {
   const { store, change } = storeWithWaiting(count);
   const { url, stop, services } = await serveTestBackend({
     db,
+    config: { administrators },
     connection: { store },
     clock: new FakeClock('2026-11-23T12:10:00Z'),
     backstage: {

@@ -26,6 +26,11 @@ exports.up = async function up(knex) {
     table.text('readers').comment(READERS);
   });
   await fillAttempts(knex);
+  // Without it, a list for somebody who sees few runs reads every row.
+  if (knex.client.dialect === 'postgresql')
+    await knex.raw(
+      "create index attempts_readers on attempts using gin (string_to_array(coalesce(readers, ''), ' '))",
+    );
   await fillGates(knex);
   await knex('pull_request_workloads').update({
     readers: knex('attempts')
