@@ -2,9 +2,6 @@
 # The time zone is set in app-config.
 package agent_workloads.gate
 
-# Auto-approve nothing if a function fails.
-strict_errors := true
-
 # METADATA
 # title: Require approval outside the change window
 default decision := {"verdict": "review", "reasons": [{

@@ -1,8 +1,5 @@
 package agent_workloads.gate
 
-# Auto-approve nothing if a function fails.
-strict_errors := true
-
 # METADATA
 # title: Require approval for actions with a confidence below 90%
 decision := {"verdict": "allow", "actions": [verdict |

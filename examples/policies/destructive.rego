@@ -1,8 +1,5 @@
 package agent_workloads.gate
 
-# Auto-approve nothing if a function fails.
-strict_errors := true
-
 # METADATA
 # title: Reject actions that can't be undone, and require approval for those that may not be reversible
 decision := {"verdict": "allow", "actions": [verdict |

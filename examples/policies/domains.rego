@@ -1,8 +1,5 @@
 package agent_workloads.gate
 
-# Auto-approve nothing if a function fails.
-strict_errors := true
-
 domains := {"shop.example", "partner.example"}
 
 # METADATA

@@ -1,8 +1,5 @@
 package agent_workloads.gate
 
-# Auto-approve nothing if a function fails.
-strict_errors := true
-
 # METADATA
 # title: Require approval for the first run, and again whenever the steps change
 default decision := {"verdict": "review", "reasons": [{

@@ -11,9 +11,6 @@
 #     teams_may_overrule: the reasons that team rules may overrule, and their daily limits; absent = none
 package agent_workloads.gate
 
-# Auto-approve nothing if a function fails.
-strict_errors := true
-
 # The confidence that a destructive action needs to be auto-approved: this, or the gate's threshold if that is higher.
 min_destructive_threshold := 0.99
 

@@ -85,7 +85,7 @@ describe('GateTab', () => {
 
   it.each([
     ['policy-error', 'Policy', /This gate can’t pass/],
-    ['policy-error-ignored', 'Manual', /strict_errors := true/],
+    ['policy-error-ignored', 'Manual', /Its verdict counted anyway/],
   ] as const)('shows a %s in the mode %s', async (code, mode, effect) => {
     const { policy, terms } = aGate(NOW);
     if (!policy) throw new Error('The recorded gate has no verdict');

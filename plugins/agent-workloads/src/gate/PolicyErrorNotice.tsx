@@ -3,7 +3,7 @@ import { Notice } from '../shared/components/Notice';
 import { useText } from '../shared/hooks/useText';
 import { isPolicyError, POLICY_ERROR } from './policyErrors';
 
-/** The errors in a gate's policies. A closed gate shows them too, because it may have been auto-approved despite them. */
+/** The errors in a gate's policies. A closed gate shows them too, because up to 0.8.0 it could be auto-approved despite them. */
 export const PolicyErrorNotice = ({ gate }: { gate: GateView }) => {
   const t = useText();
   const errors = gate.policy?.reasons.filter(isPolicyError) ?? [];

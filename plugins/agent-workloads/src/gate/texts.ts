@@ -74,7 +74,7 @@ export const gateMessages = {
       stuck:
         'This gate can’t pass: only the policy decides here, and it approves nothing after an error. Correct the policy, or start again with values that it can read.',
       ignored:
-        'Its verdict counts anyway. To require approval after an error, add “strict_errors := true” to the policy.',
+        'Its verdict counted anyway. Since an upgrade, such an error stops auto-approval.',
     },
     noAnswer:
       'The policy engine is unavailable. You can approve, but nothing runs until it responds.',

@@ -91,7 +91,7 @@ describe('after a release', () => {
     expect(await run.answer()).toMatchObject(heldFor('OPA is down'));
   });
 
-  it('holds only an auto-approval after an error in a strict policy', async () => {
+  it('holds only an auto-approval after an error in a policy', async () => {
     const reviewed = await approve([MAIL]);
     portal.policy.verdict = 'allow';
     const unseen = await autoApprove();

@@ -46,32 +46,29 @@ describe('OpaPolicyEvaluator', () => {
     ]);
   });
 
-  it.each([
-    ['on', json({ result: true }), 'review', []],
-    ['absent', json({}), 'allow', []],
-    ['forbidden', json({}, 401), 'allow', ['strict_errors counts as off']],
-  ])(
-    'reports a failed function where strict_errors is %s',
-    async (_, setting, verdict, notes) => {
-      const location = { file: '/policy/gate.rego', row: 7, col: 2 };
-      const errors = [
-        { message: 'http.send: Get "https://db?key=s3cret"', location },
-      ];
-      opa.behaviour.answer = (req, res) => {
-        if (req.url?.endsWith('/strict_errors')) setting(req, res);
-        else if (req.url?.includes('strict-builtin-errors'))
-          json({ errors }, 500)(req, res);
-        else json({ result: ALLOW })(req, res);
-      };
-      expect(await ask()).toMatchObject({
-        verdict,
-        errors: [
-          'gate.rego, line 7, column 2: http.send failed.',
-          ...notes,
-        ].map(text => ({ message: expect.stringContaining(text) })),
-      });
-    },
-  );
+  it('keeps only the denials after a failed function', async () => {
+    const location = { file: '/policy/gate.rego', row: 7, col: 2 };
+    const errors = [
+      { message: 'http.send: Get "https://db?key=s3cret"', location },
+    ];
+    const failThenAnswer = (result: object) => {
+      opa.behaviour.answer = (req, res) =>
+        req.url?.includes('strict-builtin-errors')
+          ? json({ errors }, 500)(req, res)
+          : json({ result })(req, res);
+      return ask();
+    };
+    const message = 'Error in gate.rego, line 7, column 2: http.send failed.';
+    expect(await failThenAnswer(ALLOW)).toMatchObject({
+      verdict: 'review',
+      errors: [{ code: 'policy-error', message }],
+    });
+    expect(opa.asked).toHaveLength(2);
+    expect(await failThenAnswer({ verdict: 'deny' })).toMatchObject({
+      verdict: 'deny',
+      errors: [{ message }],
+    });
+  });
 
   it('sends no token where there is none, and asks below the path of its URL', async () => {
     const below = new OpaPolicyEvaluator({

@@ -6,24 +6,15 @@ import type {
 import { isError } from '@backstage/errors';
 import { z } from 'zod';
 import { describeCertificateError } from '../domain/describeCertificateError';
-import {
-  STRICT_ERRORS_RULE,
-  type PolicyError,
-} from '../domain/rules/policyErrors';
+import type { PolicyError } from '../domain/rules/policyErrors';
 import { readBoundedText } from './readBoundedText';
 import { DECISION_PATH } from './parsePolicyDecision';
-import {
-  listErrorReasons,
-  readVerdict,
-  type GateOutcomes,
-  type RuleOutcome,
-} from './readGateOutcomes';
+import { readVerdict, type GateOutcomes } from './readGateOutcomes';
 import { readOpaFailure, SERVER_POLICY_NAME } from './readOpaFailure';
 import { withDeadline } from './withDeadline';
 
 /** A real response has a few sentences for each of at most 1,000 actions. */
 const MAX_BYTES = 1024 * 1024;
-const STRICT_PATH = `v1/data/agent_workloads/gate/${STRICT_ERRORS_RULE}`;
 const CONFIG_HINT = 'Check agentWorkloads.policy.opa in app-config';
 
 export interface OpaPolicyOptions {
@@ -92,8 +83,6 @@ export class OpaPolicyEvaluator implements PolicyEngine {
       file: SERVER_POLICY_NAME,
       decision: { value: result, failures },
     };
-    if (listErrorReasons(outcomes, input).length > 0)
-      outcomes.strict = await this.#queryStrictSetting(request);
     const revision = formatBundleRevision(provenance);
     return {
       ...readVerdict(outcomes, input),
@@ -132,27 +121,6 @@ export class OpaPolicyEvaluator implements PolicyEngine {
       return {
         text: await this.#request(path, request),
         failures: [readOpaFailure(error.body)],
-      };
-    }
-  }
-
-  async #queryStrictSetting(request: OpaRequest): Promise<RuleOutcome> {
-    try {
-      const { result } = readEnvelope(
-        await this.#request(STRICT_PATH, request),
-      );
-      return { value: result, failures: [] };
-    } catch (error) {
-      // A server may have been set up to answer only for the decision, and its policy must keep its verdicts.
-      if (
-        !(error instanceof OpaStatusError) ||
-        ![401, 403, 404].includes(error.status)
-      )
-        throw error;
-      const message = `${STRICT_ERRORS_RULE} counts as off, because OPA answered with status ${error.status}. Allow POST /${STRICT_PATH}`;
-      return {
-        value: false,
-        failures: [{ file: SERVER_POLICY_NAME, message }],
       };
     }
   }

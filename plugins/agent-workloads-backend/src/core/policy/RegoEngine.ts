@@ -4,10 +4,7 @@ import type {
   PolicyReason,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import {
-  STRICT_ERRORS_RULE,
-  type PolicyError,
-} from '../domain/rules/policyErrors';
+import type { PolicyError } from '../domain/rules/policyErrors';
 import { parseRegoRules, type RegoRule } from '../domain/rules/parseRegoRules';
 import { TEAM_RULES_ENTRYPOINT, type TeamRule } from '../domain/rules/teamRule';
 import type { PolicyText, RegoProblem } from './formatRegoErrors';
@@ -28,7 +25,6 @@ const ENTRYPOINTS = [DECISION_RULE, TEAM_RULES_RULE];
 const QUERIES = {
   decision: DECISION_RULE,
   teamRules: TEAM_RULES_RULE,
-  strict: `data.agent_workloads.gate.${STRICT_ERRORS_RULE}`,
 };
 
 /** The engine's answer to `queries`: for each input, the outcome of each query. */
@@ -78,7 +74,7 @@ export class RegoEngine {
   ): Promise<PolicyVerdict> {
     const getOutcomes = await this.#evaluate(
       policy,
-      ['decision', 'strict'],
+      ['decision'],
       [input],
       signal,
     );
@@ -110,7 +106,7 @@ export class RegoEngine {
       return { rules: [], errors: [] };
     const getOutcomes = await this.#evaluate(
       policy,
-      ['teamRules', 'strict'],
+      ['teamRules'],
       [input],
       signal,
     );
@@ -129,7 +125,7 @@ export class RegoEngine {
   ): Promise<Array<{ gate: Gate; verdict: PolicyVerdict; rules: TeamRule[] }>> {
     const getOutcomes = await this.#evaluate(
       policy,
-      ['decision', 'teamRules', 'strict'],
+      ['decision', 'teamRules'],
       gates.map(({ input }) => input),
       signal,
     );

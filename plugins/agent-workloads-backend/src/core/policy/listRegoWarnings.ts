@@ -19,7 +19,7 @@ export async function listRegoWarnings(
     : [];
   return [
     ...constants.map(error => {
-      const { message } = toErrorReason(error, { isStrict: true });
+      const { message } = toErrorReason(error);
       return `${message} This argument can never work, so nothing is auto-approved until you correct it.`;
     }),
     ...forms

@@ -10,7 +10,6 @@ const rego = new RegoEngine({ timeoutMs: 30_000 });
 afterAll(() => rego.stop());
 const { signal } = new AbortController();
 
-const STRICT = 'strict_errors := true';
 const TOO_EARLY = 'time.clock(time.parse_rfc3339_ns(p.at))[0] < 9';
 
 /** The condition is in line 4. */
@@ -57,7 +56,6 @@ it.each([
     TOO_EARLY,
     {},
     /own.rego, line 4, .*time.parse_rfc3339_ns/,
-    'ada',
     'rdr',
   ],
   [
@@ -65,7 +63,6 @@ it.each([
     'a.id == "a1"',
     { id: 'p.order' },
     /"deny" is for the ID "O-1"/,
-    'aaa',
     'rrr',
   ],
   [
@@ -73,30 +70,26 @@ it.each([
     'a.id == "a1"',
     { verdict: 'reject' },
     /"reject" is unknown/,
-    'ara',
     'rrr',
   ],
 ])(
-  'shows %s, and keeps only the denials if the policy is strict',
-  async (_, condition, options, pattern, lenient, strict) => {
+  'shows %s, and keeps only the denials',
+  async (_, condition, options, pattern, actionVerdicts) => {
     const message = expect.stringMatching(pattern);
-    expect(await decide(denyIf(condition, options))).toMatchObject({
-      actionVerdicts: lenient,
-      reasons: [{ code: 'policy-error-ignored', message }],
-    });
-    expect(
-      await decide(denyIf(condition, { ...options, rules: STRICT })),
-    ).toMatchObject({
-      verdict: 'review',
-      actionVerdicts: strict,
-      reasons: [{ code: 'policy-error', message }],
-    });
+    for (const rules of ['', 'strict_errors := false'])
+      expect(
+        await decide(denyIf(condition, { ...options, rules })),
+      ).toMatchObject({
+        verdict: 'review',
+        actionVerdicts,
+        reasons: [{ code: 'policy-error', message }],
+      });
   },
 );
 
 it('shows an error beside a denial with more reasons than fit', async () => {
   const reasons = [...'abcdefgh'].map(code => ({ code, message: code }));
-  const final = await decide(denyIf(TOO_EARLY, { rules: STRICT }), {
+  const final = await decide(denyIf(TOO_EARLY), {
     verdict: 'deny',
     reasons,
   });
@@ -108,16 +101,14 @@ it('shows an error beside a denial with more reasons than fit', async () => {
   ]);
 });
 
-it('lets people decide if an error leaves a strict policy without a decision', async () => {
+it('lets people decide if an error leaves a policy without a decision', async () => {
   const text = `package agent_workloads.gate
 decision := {"verdict": "allow"} if to_number(input.actions[0].id) < 5
 `;
-  await expect(decide({ name: 'own.rego', text })).rejects.toThrow(
-    /no decision.*line 2/,
-  );
-  expect(await decide({ name: 'own.rego', text: text + STRICT })).toMatchObject(
-    { verdict: 'review' },
-  );
+  expect(await decide({ name: 'own.rego', text })).toMatchObject({
+    verdict: 'review',
+    reasons: [{ message: expect.stringContaining('line 2') }],
+  });
 });
 
 it.each([

@@ -5,7 +5,6 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import {
   applyPolicyErrors,
-  isStrictSetting,
   toErrorReason,
   type PolicyError,
 } from '../domain/rules/policyErrors';
@@ -21,7 +20,6 @@ export interface RuleOutcome {
 /** What an engine found out about a policy for one input. It has the rules that it was asked for. */
 export interface GateOutcomes {
   file: string;
-  strict?: RuleOutcome;
   decision?: RuleOutcome;
   teamRules?: RuleOutcome;
   invalidConstants?: PolicyError[];
@@ -34,38 +32,22 @@ export function readVerdict(
 ): PolicyVerdict {
   const { value } = outcomes.decision ?? {};
   const errors = listErrorReasons(outcomes, input);
-  const [cause] = errors;
-  if (value === undefined && cause) {
-    // Without a default, a failed function takes the whole decision with it.
-    if (isStrict(outcomes))
-      return applyPolicyErrors({ verdict: 'review', reasons: [] }, errors);
-    throw new Error(
-      `The policy has no decision for this input. ${cause.message}`,
-    );
-  }
-  return applyPolicyErrors(parsePolicyDecision(value), errors);
+  // Without a default, a failed function takes the whole decision with it.
+  const isLost = value === undefined && errors.length > 0;
+  return applyPolicyErrors(
+    isLost ? { verdict: 'review', reasons: [] } : parsePolicyDecision(value),
+    errors,
+  );
 }
 
 export function listErrorReasons(
   outcomes: GateOutcomes,
   input: Partial<PolicyInput>,
 ): PolicyReason[] {
-  const { file, strict, decision, teamRules, invalidConstants = [] } = outcomes;
-  const errors = [
-    ...[decision, teamRules, strict].flatMap(rule => rule?.failures ?? []),
-    ...findVerdictErrors(decision?.value, input, file),
-  ];
+  const { file, decision, teamRules, invalidConstants = [] } = outcomes;
   return [
-    ...invalidConstants.map(error => toErrorReason(error, { isStrict: true })),
-    ...errors.map(error =>
-      toErrorReason(error, { isStrict: isStrict(outcomes) }),
-    ),
-  ];
-}
-
-/** A setting that was lost to a failed function counts as on. */
-function isStrict({ strict }: GateOutcomes): boolean {
-  return strict?.value === undefined
-    ? Boolean(strict?.failures.length)
-    : isStrictSetting(strict.value);
+    ...invalidConstants,
+    ...[decision, teamRules].flatMap(rule => rule?.failures ?? []),
+    ...findVerdictErrors(decision?.value, input, file),
+  ].map(toErrorReason);
 }

@@ -86,7 +86,7 @@ it('tells the client of a denial in Manual mode, and takes no approval until it 
   expect(portal.invoke).toHaveBeenCalledTimes(3);
 });
 
-it('shows an error that an edit causes in a strict policy, and lets the approver confirm it', async () => {
+it('shows an error that an edit causes in a policy, and lets the approver confirm it', async () => {
   jest
     .spyOn(portal.api.services.policy, 'evaluate')
     .mockImplementation(async ({ actions }) => ({

@@ -71,7 +71,7 @@ export async function findSelectionDenial(
   return undefined;
 }
 
-/** An error of a strict policy that the gate doesn't show yet. It may hide a denial. */
+/** An error of a policy that the gate doesn't show yet. It may hide a denial. */
 function describeNewError(
   verdict: PolicyVerdict,
   proposed: PolicyVerdict,

@@ -361,21 +361,14 @@ it("shows every reason, the pipeline's first", async () => {
   expect(gate()?.policy?.actionReasons).toBe('0');
 });
 
-it.each([
-  [true, 'Waiting', 'policy-error'],
-  [false, 'Approved', 'policy-error-ignored'],
-])(
-  'reports a failed function in a team rule, with strict_errors %s',
-  async (isStrict, state, code) => {
-    const { gate, codes } = await aGate({
-      text: `${TEXT.replace('input.actions]}', 'input.actions; not is_risky]}')}
-is_risky if to_number(input.actions[0].title) > 5
-strict_errors := ${isStrict}`,
-    });
-    expect(gate()?.state).toBe(state);
-    expect(codes()).toContain(code);
-  },
-);
+it('leaves a gate to people if a function fails in a team rule', async () => {
+  const { gate, codes } = await aGate({
+    text: `${TEXT.replace('input.actions]}', 'input.actions; not is_risky]}')}
+is_risky if to_number(input.actions[0].title) > 5`,
+  });
+  expect(gate()?.state).toBe('Waiting');
+  expect(codes()).toContain('policy-error');
+});
 
 it('leaves a gate to people if its team rules take too long', async () => {
   const endless = 'n := numbers.range(1, 10000); n[_] + n[_] + n[_] < 0]}';

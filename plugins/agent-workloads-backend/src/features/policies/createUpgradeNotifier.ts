@@ -31,7 +31,6 @@ export function createUpgradeNotifier(
       findings,
     );
     await notifyPolicyOwners(services, store, {
-      occasion: 'policy-upgrade',
       key,
       title: `Check the policy of ${pipeline} in ${namespace}`,
       description: `Policies are now evaluated by OPA itself, and ${summary}. It auto-approves nothing until you correct or confirm it.`,
@@ -41,7 +40,6 @@ export function createUpgradeNotifier(
 
   const notifyPlatformOwners = (description: string) =>
     notifyPolicyOwners(services, store, {
-      occasion: 'policy-upgrade',
       title: 'Check the platform policy',
       description,
       link: '/agent-workloads/setup',

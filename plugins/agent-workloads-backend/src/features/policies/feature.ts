@@ -1,4 +1,3 @@
-import { createErrorNotifier } from './createErrorNotifier';
 import { createUpgradeNotifier } from './createUpgradeNotifier';
 import { addPolicyRoutes } from './router';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
@@ -24,9 +23,6 @@ export function initPolicies(
   );
   extensions.addClusterController(store =>
     createUpgradeNotifier(services, store),
-  );
-  extensions.addClusterController(store =>
-    createErrorNotifier(services, store),
   );
   // If the task is running already, the next run tells the authors.
   autoApprovals.spotChecks.onPause = () =>

@@ -7,8 +7,7 @@ import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { buildNotificationScope } from '../notifications';
 import { listGovernors } from './policyAccess';
 
-export interface PolicyNotice {
-  occasion: 'policy-upgrade' | 'policy-error';
+interface PolicyNotice {
   /** Absent for the platform's policy. */
   key?: PipelineKey;
   title: string;
@@ -20,7 +19,7 @@ export interface PolicyNotice {
 export async function notifyPolicyOwners(
   services: CoreServices,
   store: ClusterStore,
-  { occasion, key, title, description, link }: PolicyNotice,
+  { key, title, description, link }: PolicyNotice,
 ): Promise<void> {
   const [change] = key
     ? await services.policyChanges.listRecent(store.clusterUid, key)
@@ -34,7 +33,7 @@ export async function notifyPolicyOwners(
   await services.notifications.send({
     to: [...new Set(owners)],
     // If two replicas send it, Backstage keeps one.
-    scope: buildNotificationScope(occasion, getPolicyId(store, key)),
+    scope: buildNotificationScope('policy-upgrade', getPolicyId(store, key)),
     topic: 'rules-weekly',
     severity: 'high',
     link,
@@ -43,7 +42,7 @@ export async function notifyPolicyOwners(
   });
 }
 
-export function getPolicyId(store: ClusterStore, key?: PipelineKey): string {
+function getPolicyId(store: ClusterStore, key?: PipelineKey): string {
   return computeDigest(key ? [store.clusterUid, key] : 'platform');
 }
 

@@ -6,7 +6,6 @@ import type {
 import { listVerdictReasons } from '../../core/domain/rules/actionVerdicts';
 import type { DailyUsage } from '../../core/domain/rules/dailyLimits';
 import type { RegoRule } from '../../core/domain/rules/parseRegoRules';
-import { IGNORED_ERROR_CODE } from '../../core/domain/rules/policyErrors';
 import { RULE_REASON_PREFIX } from '../../core/domain/rules/teamRule';
 import type { PolicyText } from '../../core/policy/formatRegoErrors';
 import {
@@ -165,10 +164,7 @@ function listWaitingCauses({
   };
   const reasons = listVerdictReasons({
     reasons: [...listObjections(finalVerdict), ...forPeople],
-  }).filter(
-    ({ code }) =>
-      code !== IGNORED_ERROR_CODE && !code.startsWith(RULE_REASON_PREFIX),
-  );
+  }).filter(({ code }) => !code.startsWith(RULE_REASON_PREFIX));
   const causes = reasons.map(reason => {
     const { code, message } = reason;
     return { source: getSource(reason), code, message };

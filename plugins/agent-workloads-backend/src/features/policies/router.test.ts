@@ -139,6 +139,21 @@ decision := {"verdict": "allow", "reasons": [], "control": "SOX-17"}`;
   expect(await read()).toMatchObject({ warnings });
 });
 
+it('auto-approves nothing in a trial after an error, whatever the policy sets', async () => {
+  await past(40, 'Approved');
+  const text = `package agent_workloads.gate
+strict_errors := false
+decision := {"verdict": "deny"} if lower(input.actions[0].parameters.amount) == "all"
+else := {"verdict": "allow"}`;
+  expect((await tryOut({ text })).body).toMatchObject({
+    warnings: [
+      expect.stringMatching(/strict_errors has no effect.*Delete it/),
+      expect.stringMatching(/line 3.*lower/),
+    ],
+    past: { verdicts: { allow: { Approved: 0 }, review: { Approved: 1 } } },
+  });
+});
+
 it('names at Save what can never work, and in a trial also what failed', async () => {
   await past(40, 'Approved');
   const text = `package agent_workloads.gate
@@ -154,7 +169,7 @@ else := {"verdict": "allow"}`;
   const matching = (patterns: RegExp[]) =>
     patterns.map(pattern => expect.stringMatching(pattern));
   expect((await tryOut({ text })).body).toMatchObject({
-    warnings: matching([...inText, /line 4.*lower/, /strict_errors := true/]),
+    warnings: matching([...inText, /line 4.*lower/]),
     past: { verdicts: { review: { Approved: 1 } } },
   });
   const { version } = await read();

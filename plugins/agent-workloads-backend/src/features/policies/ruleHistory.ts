@@ -5,7 +5,6 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { daysBetween, toLocalDay } from '../../core/domain/rules/days';
 import { overruleWithTeamRules } from '../../core/domain/rules/overruleWithTeamRules';
-import { IGNORED_ERROR_CODE } from '../../core/domain/rules/policyErrors';
 import {
   RULE_MATCHES,
   RULE_REASON_PREFIX,
@@ -271,9 +270,7 @@ function findBlocker(
   return finalVerdict.reasons
     .find(
       ({ code }) =>
-        !frame.reasons.includes(code) &&
-        code !== IGNORED_ERROR_CODE &&
-        !code.startsWith(RULE_REASON_PREFIX),
+        !frame.reasons.includes(code) && !code.startsWith(RULE_REASON_PREFIX),
     )
     ?.message.replace(RULE_MATCHES, 'It would match');
 }

@@ -46,7 +46,7 @@ function toWarning(policy: string, differences: string[]): SetupLine[] {
       warning: true,
       reason: `In OPA, ${differences.join(
         '; ',
-      )}. Check these lines, and add "strict_errors := true". Any change to the policy ends this warning`,
+      )}. Check these lines. Any change to the policy ends this warning`,
     },
   ];
 }

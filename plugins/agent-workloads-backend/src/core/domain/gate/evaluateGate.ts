@@ -14,7 +14,7 @@ import type { AutoApproval } from '../rules/teamRule';
 import type { EvidenceCheck } from './evidence';
 import { mergeDenials } from '../rules/actionVerdicts';
 import { getCurrentApprovers, getClosingTime } from './deadlines';
-import { describeErrorBlock, IGNORED_ERROR_CODE } from '../rules/policyErrors';
+import { describeErrorBlock } from '../rules/policyErrors';
 import { listMissingApprovals } from './requirements';
 import { getDecisionDigest } from './revision';
 import {
@@ -326,11 +326,7 @@ function toPolicyOutcome(
     return undefined;
   if (outcome?.kind !== 'verdict') return undefined;
   const { verdict, reasons } = outcome.report;
-  // An ignored error is no reason for the outcome, and the gate shows it separately.
-  const comment = (reasons ?? [])
-    .filter(({ code }) => code !== IGNORED_ERROR_CODE)
-    .map(reason => reason.message)
-    .join('; ');
+  const comment = (reasons ?? []).map(reason => reason.message).join('; ');
   // The policy can deny what remains once the actions that already ran are removed.
   if (verdict === 'allow' && outcome.deniedEdit !== undefined) return undefined;
   if (verdict === 'allow')

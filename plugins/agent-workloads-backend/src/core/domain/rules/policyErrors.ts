@@ -13,40 +13,30 @@ export interface PolicyError {
   message: string;
 }
 
-/** The rule that makes a policy strict. */
-export const STRICT_ERRORS_RULE = 'strict_errors';
-
-/** An error that stops auto-approval. */
+/** The reason code of an error, which stops auto-approval. */
 export const POLICY_ERROR_CODE = 'policy-error';
-/** An error in a policy that isn't strict. It changes no verdict. */
-export const IGNORED_ERROR_CODE = 'policy-error-ignored';
 
 /** A gate has room for only eight reasons. */
 export const MAX_POLICY_ERRORS = 3;
 const MAX_MESSAGE_LENGTH = 256;
 
-const PLACE_PATTERN =
-  /^(?:Error|Ignored an error) in (.+?)(?:, line (\d+), column \d+)?: /;
+const PLACE_PATTERN = /^Error in .+?, line \d+/;
 
-/** A mistake such as `"true"` must not turn the setting off. */
-export function isStrictSetting(value: unknown): boolean {
-  return value !== undefined && value !== false;
-}
-
+/** Gates that ended up to 0.8.0 can have an error that changed no verdict. */
 export function isPolicyError({ code }: Pick<PolicyReason, 'code'>): boolean {
-  return code === POLICY_ERROR_CODE || code === IGNORED_ERROR_CODE;
+  return code === POLICY_ERROR_CODE || code === 'policy-error-ignored';
 }
 
-export function toErrorReason(
-  { file, line, column = 1, message }: PolicyError,
-  { isStrict }: { isStrict: boolean },
-): PolicyReason {
+export function toErrorReason({
+  file,
+  line,
+  column = 1,
+  message,
+}: PolicyError): PolicyReason {
   const place = line ? `${file}, line ${line}, column ${column}` : file;
-  const text = `${
-    isStrict ? 'Error' : 'Ignored an error'
-  } in ${place}: ${message}`;
+  const text = `Error in ${place}: ${message}`;
   return {
-    code: isStrict ? POLICY_ERROR_CODE : IGNORED_ERROR_CODE,
+    code: POLICY_ERROR_CODE,
     // Functions quote their arguments, and PostgreSQL refuses some control characters.
     message: truncate(
       `${text.replace(/\p{Cc}+/gu, ' ').replace(/\.$/, '')}.`,
@@ -55,41 +45,27 @@ export function toErrorReason(
   };
 }
 
-/** A gate stores only the code and the message of a reason, so this reads back what `toErrorReason` wrote. */
-export function getErrorPlace({
-  message,
-}: PolicyReason): Pick<PolicyError, 'file' | 'line'> {
-  const [, file = '', line] = PLACE_PATTERN.exec(message) ?? [];
-  return { file, line: line ? Number(line) : undefined };
-}
-
 /** Keeps the first error of each line. */
 export function dedupeErrors(errors: readonly PolicyReason[]): PolicyReason[] {
   const byPlace = new Map<string, PolicyReason>();
   for (const error of errors) {
-    const { file, line } = getErrorPlace(error);
-    const key = line ? `${file}:${line}` : error.message;
+    const [key = error.message] = PLACE_PATTERN.exec(error.message) ?? [];
     if (!byPlace.has(key)) byPlace.set(key, error);
   }
   return [...byPlace.values()];
 }
 
-/** Adds errors to a verdict. Unless all of them are ignored, the verdict keeps only its denials. */
+/** Adds errors to a verdict. It then keeps only its denials, because an error may hide another one. */
 export function applyPolicyErrors(
   verdict: PolicyVerdict,
   added: readonly PolicyReason[],
 ): PolicyVerdict {
   if (added.length === 0) return verdict;
-  const all = [...(verdict.errors ?? []), ...added];
-  const isBlocking = ({ code }: PolicyReason) => code === POLICY_ERROR_CODE;
-  const errors = dedupeErrors([...all.filter(isBlocking), ...all]).slice(
+  const errors = dedupeErrors([...(verdict.errors ?? []), ...added]).slice(
     0,
     MAX_POLICY_ERRORS,
   );
-  const blocking = errors.filter(isBlocking);
-  return blocking.length > 0
-    ? withholdAutoApproval({ ...verdict, errors }, blocking)
-    : { ...verdict, errors };
+  return withholdAutoApproval({ ...verdict, errors }, errors);
 }
 
 /** What a gate waits for if an error stops auto-approval, and no person can decide instead. */

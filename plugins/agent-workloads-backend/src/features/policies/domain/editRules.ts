@@ -8,7 +8,7 @@ import {
 
 /** A policy needs a decision. This one leaves everything to the platform's policy. */
 export const EMPTY_POLICY: PolicyDraft = {
-  text: 'package agent_workloads.gate\n\nstrict_errors := true\n\ndecision := {"verdict": "allow"}',
+  text: 'package agent_workloads.gate\n\ndecision := {"verdict": "allow"}',
   tests: 'package agent_workloads.gate_test',
 };
 

@@ -30,13 +30,7 @@ export function listPolicyWarnings(text: string, decision: unknown): string[] {
     ...findUnknownLiteralFields(used),
   ];
   const warnings = [
-    ...unused.map(
-      ({ name }) =>
-        `The rule ${truncate(
-          name,
-          MAX_NAME_LENGTH,
-        )} has no effect, because neither decision nor ${TEAM_RULES_ENTRYPOINT} reads it. To deny something with it, read it in decision and answer with "verdict": "deny".`,
-    ),
+    ...unused.map(describeUnusedRule),
     ...fields.map(describeField),
     ...used
       .flatMap(({ body }) => [...body.matchAll(UNKNOWN_VERDICT)])
@@ -46,6 +40,14 @@ export function listPolicyWarnings(text: string, decision: unknown): string[] {
       ),
   ];
   return [...new Set(warnings)].slice(0, MAX_WARNINGS);
+}
+
+function describeUnusedRule({ name }: RegoRule): string {
+  const rule = `The rule ${truncate(name, MAX_NAME_LENGTH)} has no effect`;
+  // Policies that were saved up to 0.8.0 have this setting.
+  return name === 'strict_errors'
+    ? `${rule}, because an error always stops auto-approval. Delete it.`
+    : `${rule}, because neither decision nor ${TEAM_RULES_ENTRYPOINT} reads it. To deny something with it, read it in decision and answer with "verdict": "deny".`;
 }
 
 function describeField({ name, suggestion }: UnknownField): string {

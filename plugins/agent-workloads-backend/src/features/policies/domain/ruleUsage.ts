@@ -3,11 +3,10 @@ import {
   COMMENT_OR_STRING_PATTERN,
   type RegoRule,
 } from '../../../core/domain/rules/parseRegoRules';
-import { STRICT_ERRORS_RULE } from '../../../core/domain/rules/policyErrors';
 import { TEAM_RULES_ENTRYPOINT } from '../../../core/domain/rules/teamRule';
 
 /** The rules that the backend evaluates. */
-const ENTRY_POINTS = ['decision', STRICT_ERRORS_RULE, TEAM_RULES_ENTRYPOINT];
+const ENTRY_POINTS = ['decision', TEAM_RULES_ENTRYPOINT];
 
 /** A name with its fields. The lookbehind skips fields of other values, as in `input.actions[0].deny`. */
 const REFERENCE = /(?<![\w.])[A-Za-z_][\w.]*/g;
