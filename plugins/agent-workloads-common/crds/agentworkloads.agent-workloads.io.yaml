@@ -1219,6 +1219,11 @@ spec:
                               maxItems: 16
                               x-kubernetes-list-type: atomic
                               items: { type: string, maxLength: 63 }
+                            hasUnknownAuthor:
+                              type: boolean
+                              description: >-
+                                True for an approval at whose time the catalog lacked the requester or an author of the
+                                run. While it counts, the gate needs at least two approvals.
                             assignee:
                               type: string
                               description: >-

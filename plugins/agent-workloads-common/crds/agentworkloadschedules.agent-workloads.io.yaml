@@ -46,9 +46,9 @@ spec:
             spec:
               type: object
               description: >-
-                Which workload to launch, when to launch it, and how many finished ones to keep. After any change from
-                outside Backstage, even a pause, the requester of later scheduled runs is unknown, so by default their
-                gates need two approvers.
+                Which workload to launch, when to launch it, and how many finished ones to keep. After a change of
+                `workloadTemplate` from outside Backstage, nobody knows who chose its values, so by default the gates of
+                later runs need two approvers.
               required: [schedule, workloadTemplate]
               properties:
                 schedule:

@@ -799,6 +799,10 @@ groups?: string[]
  */
 rules?: string[]
 /**
+ * True for an approval at whose time the catalog lacked the requester or an author of the run. While it counts, the gate needs at least two approvals.
+ */
+hasUnknownAuthor?: boolean
+/**
  * The entity ref of the approver to whom a `claim` decision assigns the gate. Other approvers can still decide.
  */
 assignee?: string
@@ -837,7 +841,7 @@ mac: string
 }
 
 /**
- * Which workload to launch, when to launch it, and how many finished ones to keep. After any change from outside Backstage, even a pause, the requester of later scheduled runs is unknown, so by default their gates need two approvers.
+ * Which workload to launch, when to launch it, and how many finished ones to keep. After a change of `workloadTemplate` from outside Backstage, nobody knows who chose its values, so by default the gates of later runs need two approvers.
  * @public
  */
 export interface AgentWorkloadScheduleSpec {

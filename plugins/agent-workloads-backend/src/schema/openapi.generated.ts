@@ -3773,6 +3773,16 @@ export const spec = {
               "type": "boolean",
               "default": false
             }
+          },
+          {
+            "name": "masked",
+            "in": "query",
+            "allowReserved": true,
+            "description": "If true, masks the secrets in a text as in the run's logs. Fails for files above 8 MiB. Otherwise the file is exact.",
+            "schema": {
+              "type": "boolean",
+              "default": false
+            }
           }
         ],
         "responses": {
@@ -5481,7 +5491,7 @@ export const spec = {
           "Schedules"
         ],
         "summary": "Create a schedule",
-        "description": "Creates a schedule, with the caller as the requester of its workloads. Fails if the workload is invalid, or the caller may not launch it.",
+        "description": "Creates a schedule, with the caller as the requester of its workloads. Fails if the workload is invalid, or the caller may not launch it or isn't in the catalog.",
         "parameters": [
           {
             "name": "Idempotency-Key",
@@ -5620,7 +5630,7 @@ export const spec = {
           "Schedules"
         ],
         "summary": "Update a schedule",
-        "description": "Replaces the schedule's whole `timing`, and optionally what it launches. The caller becomes the requester of its future workloads.",
+        "description": "Replaces the schedule's whole `timing`, and optionally what it launches. With `launch`, or with the unchanged `timing` of a schedule that isn't suspended, the caller becomes its requester and one of its `authors`. Suspending, resuming or moving it changes neither.",
         "requestBody": {
           "required": true,
           "content": {
@@ -11870,7 +11880,7 @@ export const spec = {
           "answers": {
             "type": "object",
             "maxProperties": 20,
-            "description": "The answers to the gate's questions, by question ID.",
+            "description": "The answers to the gate's questions, by question ID. In a connected namespace, secrets in them are masked. To approve with the same answers, send them back as they are.",
             "additionalProperties": {
               "oneOf": [
                 {
@@ -14300,6 +14310,13 @@ export const spec = {
           "scope": {
             "$ref": "#/components/schemas/EmergencyStopScope"
           },
+          "callers": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "The other pipelines and CronWorkflows of the namespace whose runs may call the stopped pipeline, for example with `templateRef`. The stop covers them too. Absent if there are none, and after the release."
+          },
           "reason": {
             "type": "string",
             "description": "Why the emergency stop is needed. It is shown to affected users."
@@ -15289,7 +15306,18 @@ export const spec = {
           },
           "requester": {
             "type": "string",
-            "description": "The user who last saved the schedule in Backstage, and in whose name its workloads run. Absent if it was last changed in another way, such as with `kubectl`."
+            "description": "The user who last saved the schedule in Backstage, and in whose name its workloads run. Absent if what it launches was last changed in another way, such as with `kubectl`."
+          },
+          "authors": {
+            "type": "array",
+            "description": "The entity refs of the users who have saved the schedule with its current values. They can't approve its runs. Absent in lists.",
+            "items": {
+              "type": "string"
+            }
+          },
+          "hasUnknownAuthor": {
+            "type": "boolean",
+            "description": "True if its current values came from outside Backstage, such as from Git. By default, its runs then need two approvals, whoever launches them. Absent in lists."
           },
           "pipeline": {
             "type": "object",

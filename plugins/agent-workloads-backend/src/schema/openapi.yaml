@@ -990,6 +990,7 @@ paths:
       parameters:
         - { name: file, in: query, allowReserved: true, description: 'The path of a file inside a directory artifact or an archive, as in `file` in the list of artifacts.', schema: { type: string, maxLength: 512 } }
         - { name: download, in: query, allowReserved: true, description: 'If true, tells the browser to save the response as a file instead of displaying it.', schema: { type: boolean, default: false } }
+        - { name: masked, in: query, allowReserved: true, description: "If true, masks the secrets in a text as in the run's logs. Fails for files above 8 MiB. Otherwise the file is exact.", schema: { type: boolean, default: false } }
       responses:
         '200': { description: The whole content of the file., content: { '*/*': { schema: { type: string, format: binary } } } }
         '206': { description: The part of the file that the `Range` header selects., content: { '*/*': { schema: { type: string, format: binary } } } }
@@ -1388,7 +1389,7 @@ paths:
       operationId: createSchedule
       tags: [Schedules]
       summary: Create a schedule
-      description: Creates a schedule, with the caller as the requester of its workloads. Fails if the workload is invalid, or the caller may not launch it.
+      description: Creates a schedule, with the caller as the requester of its workloads. Fails if the workload is invalid, or the caller may not launch it or isn't in the catalog.
       parameters:
         - { name: Idempotency-Key, in: header, description: 'A unique value, such as a UUID, that makes the call safe to retry. The same user and key get the original schedule.', schema: { type: string, minLength: 8, maxLength: 128 } }
       requestBody:
@@ -1440,7 +1441,7 @@ paths:
       operationId: changeSchedule
       tags: [Schedules]
       summary: Update a schedule
-      description: Replaces the schedule's whole `timing`, and optionally what it launches. The caller becomes the requester of its future workloads.
+      description: Replaces the schedule's whole `timing`, and optionally what it launches. With `launch`, or with the unchanged `timing` of a schedule that isn't suspended, the caller becomes its requester and one of its `authors`. Suspending, resuming or moving it changes neither.
       requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/ScheduleChange' } } } }
       responses:
         '200':
@@ -3241,7 +3242,7 @@ components:
         excluded: { type: array, maxItems: 1000, description: The IDs of proposed actions that must not run., items: { type: string, minLength: 1, maxLength: 128 } }
         included: { type: array, maxItems: 1000, description: 'The IDs of proposed actions to run even though an earlier attempt ran them, or may have. Such actions are skipped otherwise.', items: { type: string, minLength: 1, maxLength: 128 } }
         edited: { type: object, maxProperties: 1000, description: "The complete new `parameters` of each edited action, by action ID. The action must have a `schema`, and they must match it.", additionalProperties: { type: object, additionalProperties: true } }
-        answers: { type: object, maxProperties: 20, description: "The answers to the gate's questions, by question ID.", additionalProperties: { oneOf: [{ type: string, maxLength: 1024 }, { type: number }, { type: boolean }] } }
+        answers: { type: object, maxProperties: 20, description: "The answers to the gate's questions, by question ID. In a connected namespace, secrets in them are masked. To approve with the same answers, send them back as they are.", additionalProperties: { oneOf: [{ type: string, maxLength: 1024 }, { type: number }, { type: boolean }] } }
     DecidedGate:
       type: object
       description: A gate that has ended, and the workload that it belongs to.
@@ -3882,6 +3883,7 @@ components:
       properties:
         id: { type: string, description: 'The ID of the stop, for use in the routes under `/emergency-stops/{id}`.' }
         scope: { $ref: '#/components/schemas/EmergencyStopScope' }
+        callers: { type: array, items: { type: string }, description: "The other pipelines and CronWorkflows of the namespace whose runs may call the stopped pipeline, for example with `templateRef`. The stop covers them too. Absent if there are none, and after the release." }
         reason: { type: string, description: Why the emergency stop is needed. It is shown to affected users. }
         by: { type: string, description: The entity ref of the user who created the stop. }
         at: { type: string, format: date-time, description: When the emergency stop was created. }
@@ -4170,7 +4172,9 @@ components:
               pipeline: { type: string, description: The value that the pipeline has by default. Lists are comma-separated. }
         warnings: { type: array, items: { type: string }, description: "Problems that don't prevent the runs, such as approvers that a floor replaces. Only in the response to a request with `launch`." }
         manifest: { type: string, description: 'The spec of the next workload that the schedule launches, as YAML, with the defaults that it gets from its pipeline. Review it before you update the schedule, because its workloads then run in your name. Omitted in lists.' }
-        requester: { type: string, description: 'The user who last saved the schedule in Backstage, and in whose name its workloads run. Absent if it was last changed in another way, such as with `kubectl`.' }
+        requester: { type: string, description: 'The user who last saved the schedule in Backstage, and in whose name its workloads run. Absent if what it launches was last changed in another way, such as with `kubectl`.' }
+        authors: { type: array, description: "The entity refs of the users who have saved the schedule with its current values. They can't approve its runs. Absent in lists.", items: { type: string } }
+        hasUnknownAuthor: { type: boolean, description: 'True if its current values came from outside Backstage, such as from Git. By default, its runs then need two approvals, whoever launches them. Absent in lists.' }
         pipeline:
           type: object
           description: The pipeline that the schedule runs.

@@ -1606,7 +1606,7 @@ export interface paths {
         put?: never;
         /**
          * Create a schedule
-         * @description Creates a schedule, with the caller as the requester of its workloads. Fails if the workload is invalid, or the caller may not launch it.
+         * @description Creates a schedule, with the caller as the requester of its workloads. Fails if the workload is invalid, or the caller may not launch it or isn't in the catalog.
          */
         post: operations["createSchedule"];
         delete?: never;
@@ -1648,7 +1648,7 @@ export interface paths {
         head?: never;
         /**
          * Update a schedule
-         * @description Replaces the schedule's whole `timing`, and optionally what it launches. The caller becomes the requester of its future workloads.
+         * @description Replaces the schedule's whole `timing`, and optionally what it launches. With `launch`, or with the unchanged `timing` of a schedule that isn't suspended, the caller becomes its requester and one of its `authors`. Suspending, resuming or moving it changes neither.
          */
         patch: operations["changeSchedule"];
         trace?: never;
@@ -4076,7 +4076,7 @@ export interface components {
                     [key: string]: unknown;
                 };
             };
-            /** @description The answers to the gate's questions, by question ID. */
+            /** @description The answers to the gate's questions, by question ID. In a connected namespace, secrets in them are masked. To approve with the same answers, send them back as they are. */
             answers?: {
                 [key: string]: string | number | boolean;
             };
@@ -4984,6 +4984,8 @@ export interface components {
             /** @description The ID of the stop, for use in the routes under `/emergency-stops/{id}`. */
             id: string;
             scope: components["schemas"]["EmergencyStopScope"];
+            /** @description The other pipelines and CronWorkflows of the namespace whose runs may call the stopped pipeline, for example with `templateRef`. The stop covers them too. Absent if there are none, and after the release. */
+            callers?: string[];
             /** @description Why the emergency stop is needed. It is shown to affected users. */
             reason: string;
             /** @description The entity ref of the user who created the stop. */
@@ -5392,8 +5394,12 @@ export interface components {
             warnings?: string[];
             /** @description The spec of the next workload that the schedule launches, as YAML, with the defaults that it gets from its pipeline. Review it before you update the schedule, because its workloads then run in your name. Omitted in lists. */
             manifest?: string;
-            /** @description The user who last saved the schedule in Backstage, and in whose name its workloads run. Absent if it was last changed in another way, such as with `kubectl`. */
+            /** @description The user who last saved the schedule in Backstage, and in whose name its workloads run. Absent if what it launches was last changed in another way, such as with `kubectl`. */
             requester?: string;
+            /** @description The entity refs of the users who have saved the schedule with its current values. They can't approve its runs. Absent in lists. */
+            authors?: string[];
+            /** @description True if its current values came from outside Backstage, such as from Git. By default, its runs then need two approvals, whoever launches them. Absent in lists. */
+            hasUnknownAuthor?: boolean;
             /** @description The pipeline that the schedule runs. */
             pipeline: {
                 /** @description The name of the pipeline's WorkflowTemplate or ClusterWorkflowTemplate. */
@@ -7450,6 +7456,8 @@ export interface operations {
                 file?: string;
                 /** @description If true, tells the browser to save the response as a file instead of displaying it. */
                 download?: boolean;
+                /** @description If true, masks the secrets in a text as in the run's logs. Fails for files above 8 MiB. Otherwise the file is exact. */
+                masked?: boolean;
             };
             header?: never;
             path: {
