@@ -7,7 +7,7 @@ metadata:
   tags: [ai, agents, kubernetes, platform]
   annotations:
     # In your copy, set a new version whenever you change the manifests. What an earlier one wrote is then outdated.
-    agent-workloads.io/template-version: 'f4af2ffb'
+    agent-workloads.io/template-version: '630cff11'
 spec:
   type: environment
   owner: group:default/platform
@@ -719,7 +719,7 @@ spec:
                       exclusiveMinimum: 0
                     runTokens:
                       title: Token limit per run
-                      description: Also works for models without a known price.
+                      description: For a model without a known price, set only this limit.
                       type: integer
                       minimum: 1
                     monthUsd:
@@ -840,7 +840,7 @@ spec:
           s3Region: ${{ parameters.s3Region if parameters.s3 == "bring" else "" }}
           s3TemporaryKeys: ${{ parameters.s3TemporaryKeys if parameters.s3 == "bring" else false }}
           s3OwnAuthority: ${{ parameters.s3OwnAuthority if parameters.s3 == "bring" else false }}
-          s3Server: ${{ "versitygw" if parameters.s3 == "versitygw" else "" }}
+          s3Server: ${{ "versitygw" if parameters.s3 == "versitygw" else ("minio" if parameters.s3 == "install" else "") }}
           postgresDsn: ${{ parameters.postgresDsn }}
           browserlessUrl: ${{ parameters.browserlessUrl }}
           litellmUrl: ${{ parameters.litellmUrl }}

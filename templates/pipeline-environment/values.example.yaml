@@ -25,7 +25,6 @@ installBrowserless: false
 browserlessUrl: ws://browserless.shared-services.svc:3000
 installLitellm: false
 litellmUrl: http://litellm.shared-services.svc:4000
-networkRules: strict
 apiServerCidrs: [10.0.0.0/28] # kubectl get endpointslice kubernetes -n default
 apiServerPorts: [443]
 serviceNamespaces: [shared-services]

@@ -37,13 +37,13 @@ const WORKFLOWS = `/apis/argoproj.io/v1alpha1/namespaces/${NAMESPACE}/workflows`
 const folder = mkdtempSync(join(tmpdir(), 'migration-'));
 const keys = { accesskey: 'team', secretkey: randomBytes(12).toString('hex') };
 
-/** Stored before there was a choice of servers. */
 const VALUES = {
   ...teamValues(),
   namespace: NAMESPACE,
   title: 'Environment with MinIO',
   bucket: `${NAMESPACE}-artifacts`,
   installS3: true,
+  s3Server: 'minio',
   secrets: { s3: 'existing' },
   quota: { storage: '10Gi' },
   images: IMAGES,

@@ -142,6 +142,41 @@ export function describeLife(
     },
   );
 
+  for (const release of UPGRADED_RELEASES)
+    it.skipIf(whyMissing(release))(
+      `the form keeps the S3 server and network rules that a values file of ${release} left out, in ${title}`,
+      async () => {
+        const { kubeconfig: path, objects, shared } = await open();
+        const namespace = `minio-${release}-${Date.now().toString(36)}`;
+        const access = { kind: 'kubeconfig' as const, path };
+        const { store } = connect({ access }, namespace);
+        store.start();
+        const forms = openForms({ namespace, objects, store, shared });
+        const values = {
+          ...shared.values,
+          ...MADE,
+          cluster: 'test',
+          namespace,
+          bucket: namespace,
+          networkRules: undefined,
+          installS3: true,
+          secrets: { ...(shared.values.secrets as object), s3: 'generate' },
+        };
+        try {
+          await forms.apply(folder => renderRelease(release, values, folder));
+          const changes = await forms.submit({}, false);
+          expect(changes.join()).not.toMatch(/versitygw|minio (?!configured)/);
+          expect((await forms.read()).form).toMatchObject({
+            answers: { s3: 'install', networkRules: 'legacy' },
+            values: { s3Endpoint: `http://minio.${namespace}.svc:9000` },
+          });
+        } finally {
+          await forms.remove(false);
+          await store.stop();
+        }
+      },
+    );
+
   describe.each([NEW, ...UPGRADED_RELEASES])(
     `the life of %s in ${title}`,
     beginning => {

@@ -80,7 +80,8 @@ it.each([
     { s3Identity: { credentialsUrl: 'http://169.254.170.23/v1/credentials' } },
     true,
   ],
-  ['plain', '10.7.0.1', 443, { networkRules: undefined }, true],
+  ['plain', '10.7.0.1', 443, { networkRules: undefined }, false],
+  ['plain', '10.7.0.1', 443, { networkRules: 'legacy' }, true],
 ] as const)(
   'a %s step reaches %s port %d with %j: %s',
   (step, address, port, values, expected) => {
@@ -108,6 +109,7 @@ describe('the form and the environment’s page', () => {
     { serviceCidrs: ['10.0.0.0/8', 'fd00::/8'] },
     {
       installS3: true,
+      s3Server: 'versitygw',
       installPostgres: true,
       installBrowserless: true,
       installLitellm: true,

@@ -189,7 +189,9 @@ describe('the skeleton of environments', () => {
   });
 
   it('binds only ClusterRoles that an administrator installed, and grants nothing itself', () => {
-    const objects = objectsOf(renderEnvironment({ ...LEAST, installS3: true }));
+    const objects = objectsOf(
+      renderEnvironment({ ...LEAST, installS3: true, s3Server: 'minio' }),
+    );
     expect(objects.filter(({ kind }) => /^(Cluster)?Role$/.test(kind))).toEqual(
       [],
     );
@@ -345,6 +347,9 @@ describe('scripts/render-environment.js', () => {
     expect(run(values, join(folder, 'x'), 'oops')).toContain('not KEY=VALUE');
     expect(run(values, join(folder, 'x'), 'bucket=..')).toMatch(
       /The values of the environment are not valid:\n {2}bucket: /,
+    );
+    expect(run(values, join(folder, 'x'), 'installS3=true')).toContain(
+      's3Server: is missing',
     );
     expect(run(values, folder)).toContain('is not an empty folder');
     expect(() => writeEnvironment(new Map(), values)).toThrow(

@@ -639,6 +639,31 @@ describe('an environment that exists', () => {
     expect(await valuesOf(answers as JsonObject)).toEqual(fresh);
   });
 
+  it('keeps MinIO, also with a copy of the template that names no server', async () => {
+    const answers = { ...ANSWERS, s3: 'install' };
+    const { form } = await formOf('minio', answers);
+    present = { form };
+    const parameters = { ...form.answers, basis: form.basis } as JsonObject;
+    const input = inputOf('values', { parameters });
+    const values = { ...(input.values as JsonObject), s3Server: '' };
+    const output = jest.fn();
+    const platform = { ...SHARED, s3Server: 'versitygw' };
+    await createEnvironmentValuesAction({
+      ...portal,
+      shared: new Map([['embedded', platform]]),
+    }).handler({
+      ...createMockActionContext({ input: { ...input, values } as never }),
+      output,
+    } as never);
+    expect(output).toHaveBeenCalledWith(
+      'values',
+      expect.objectContaining({
+        s3Server: 'minio',
+        s3Endpoint: 'http://minio.team-market.svc:9000',
+      }),
+    );
+  });
+
   it('keeps the launchers until the form or a client clears them', async () => {
     const launchers = LAUNCHERS;
     const { form } = await formOf('launchers', { ...ANSWERS, launchers });

@@ -121,7 +121,10 @@ export interface EnvironmentValues
   bucket: string;
   /** Whether to install an S3 server in the namespace. If true, its address replaces `s3Endpoint`. Default: `false`. */
   installS3: boolean;
-  /** The server that `installS3` installs. MinIO is no longer updated, and is supported for existing environments. */
+  /**
+   * The server that `installS3` installs, which requires it. MinIO is no longer updated, and is supported for existing
+   * environments.
+   */
   s3Server?: 'minio' | 'versitygw';
   /**
    * Whether to install PostgreSQL and PgBouncer in the namespace. If true, their address replaces `postgresDsn`.
@@ -329,8 +332,10 @@ export const ENVIRONMENT_FIELDS = {
   noProxy: proxyExceptions,
   bucket: checkedText(validateBucket),
   ...SERVICES,
-  // Environments from before the choice name no server: they have MinIO.
-  s3Server: text(/^(minio|versitygw)$/, 'minio'),
+  s3Server: z.preprocess(
+    given => given || undefined,
+    z.enum(['versitygw', 'minio'], 'must be versitygw or minio').optional(),
+  ),
   litellmModels: objects('models', {
     name: text(),
     model: text(/^/, ''),
@@ -444,6 +449,13 @@ export function completeEnvironmentValues(
       ),
     };
   const { data } = parsed;
+  // Either default would be wrong: MinIO gets no security fixes, and another server starts without its files.
+  if (data.installS3 && !data.s3Server)
+    return {
+      problems: [
+        's3Server: is missing, but installS3 needs it. For a new environment, set it to versitygw. An existing one that named no server runs MinIO, so set it to minio to keep its files',
+      ],
+    };
   const testIsolation = data.testIsolation && data.networkRules === 'strict';
   const values = {
     ...data,
@@ -486,7 +498,6 @@ export function completeEnvironmentValues(
           isForModel: !isInNoProxy(hostOf(values.litellmUrl), noProxy),
         },
       }),
-      s3Server: values.s3Server === 'versitygw' ? 'versitygw' : 'minio',
       secrets: {
         ...secrets,
         ...(isChange && { postgres: 'existing', browserless: 'existing' }),

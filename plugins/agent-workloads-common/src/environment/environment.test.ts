@@ -14,6 +14,7 @@ const LEAST = {
 };
 const INSTALL_ALL = {
   installS3: true,
+  s3Server: 'minio',
   installPostgres: true,
   installBrowserless: true,
   installLitellm: true,
@@ -78,12 +79,28 @@ describe('completeEnvironmentValues', () => {
     });
   });
 
-  it('installs the S3 server that is named, and MinIO in environments that name none', () => {
+  it('installs the S3 server that is named, and guesses none', () => {
     const installed = { ...LEAST, installS3: true };
     const named = valuesOf({ ...installed, s3Server: 'versitygw' });
     expect(named.s3Endpoint).toBe('http://versitygw.team-a.svc:9000');
-    expect(valuesOf(installed).s3Server).toBe('minio');
-    expect(problemsOf({ ...installed, s3Server: 'ceph' })).toHaveLength(1);
+    for (const s3Server of [undefined, null, ''])
+      expect(problemsOf({ ...installed, s3Server })).toEqual([
+        expect.stringMatching(/^s3Server: is missing.*versitygw.*minio/),
+      ]);
+    expect(problemsOf({ ...installed, s3Server: 'ceph' })).toEqual([
+      's3Server: must be versitygw or minio',
+    ]);
+  });
+
+  it('has strict network rules, unless the values ask for the legacy ones', () => {
+    expect(valuesOf(LEAST)).toMatchObject({
+      networkRules: 'strict',
+      requireTrial: true,
+    });
+    expect(valuesOf({ ...LEAST, networkRules: 'legacy' })).toMatchObject({
+      networkRules: 'legacy',
+      requireTrial: false,
+    });
   });
 
   it('asks for no address of a service that is installed', () => {

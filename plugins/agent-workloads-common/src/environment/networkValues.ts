@@ -7,7 +7,7 @@ import { CIDR, DNS_LABEL, list, object, port, text } from './valueSchemas';
  * @public
  */
 export interface NetworkValues {
-  /** `legacy` renders the rules of 0.3.0 and earlier, which leave ports open to every address. */
+  /** `legacy` renders the rules of 0.3.0 and earlier, which leave ports open to every address. Default: `strict`. */
   networkRules: 'strict' | 'legacy';
   /**
    * The ports of the Kubernetes API server's endpoints, for `strict` rules. If empty, the discovered ports are used,
@@ -62,10 +62,9 @@ const dnsPeer = z.union(
 );
 
 export const NETWORK_FIELDS = {
-  // Values files from before the choice keep their rules.
   networkRules: z
     .enum(['strict', 'legacy'], 'must be strict or legacy')
-    .default('legacy'),
+    .default('strict'),
   serviceNamespaces: list(DNS_LABEL),
   serviceCidrs: list(CIDR),
   apiServerCidrs: list(CIDR),

@@ -5,4 +5,4 @@
  * shipped software template, and of every copy that has no version of its own.
  * @public
  */
-export const TEMPLATE_VERSION = 'f4af2ffb';
+export const TEMPLATE_VERSION = '630cff11';

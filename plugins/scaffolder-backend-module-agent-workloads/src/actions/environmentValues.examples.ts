@@ -28,6 +28,7 @@ export const examples = createExamples(
       cluster: 'embedded',
       values: {
         ...values,
+        s3Server: 'versitygw',
         agentImage: 'registry.example/agent-steps:1',
         browserlessUrl: 'wss://browser.example',
         litellmUrl: 'https://models.example',

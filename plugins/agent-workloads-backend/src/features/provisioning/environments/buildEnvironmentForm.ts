@@ -289,6 +289,7 @@ function buildHiddenValues(values: ExtractedValues, answers: JsonObject) {
     pipelineDescription: values.pipelineDescription,
     bucket: values.bucket,
     s3Endpoint: values.s3Endpoint,
+    s3Server: values.s3Server,
     postgresDsn: values.postgresDsn,
     agentImage: values.agentImage,
     litellmModels: values.litellmModels,
