@@ -15,6 +15,7 @@ const { buildAgentConfig } = require('./lib/connect/baseConfig');
 const {
   parseAccount,
   parseAdministrators,
+  parseApprovers,
   parseRequest,
 } = require('./lib/connect/parseRequest');
 const { listPins } = require('./lib/connect/pins');
@@ -34,12 +35,13 @@ Run it again to check an installation. From a newer checkout, that upgrades the 
 To connect a namespace with Argo workflows (run it again to add to the connection, or for another namespace):
   --connect NAMESPACE  shows its runs, read-only. Uses kubectl, and installs the CRDs and roles if they are missing
   --owner GROUP        the catalog group that owns its runs. It reads their logs, controls them, and hears when they fail
-  --approvers GROUP    who approves at its suspend steps. This lets Backstage create and change its Workflows
+  --approvers GROUP    who approves at its gates. This lets Backstage create and change its Workflows
   --template NAME[:PARAMETER,...]
                        a WorkflowTemplate that users can launch, with the parameters that they may set. Repeatable
   --launchers GROUP,...
                        who may launch these templates. '{owner}' is the owner, and '*' every user
                        Default: the owner and the administrators
+  --start-gate         makes every launch of these templates wait for the approvers before it starts
   --retry              lets users retry a run from its failed step
 
 Other options:
@@ -58,7 +60,9 @@ Other options:
                        a git address: the branch that \`scripts/release-branch.js\` made, e.g. https://example.com/a.git#release
   --kubeconfig FILE    the backend's credentials for your cluster
                        Default: its service account's token with --connect, and otherwise \${AGENT_WORKLOADS_KUBECONFIG}
-  --approvers REF      without --connect, the default approvers. Default: group:default/approvers
+  --approvers GROUP,...
+                       without --connect, the default approvers of agents and approval requests. Also adds their settings
+                       Default for a new installation: group:default/approvers
   --yes                doesn't ask`;
 
 const DOCKERFILE = 'packages/backend/Dockerfile';
@@ -73,6 +77,7 @@ const OPTIONS = {
   template: { type: 'string', multiple: true },
   launchers: { type: 'string' },
   administrators: { type: 'string' },
+  'start-gate': { type: 'boolean' },
   retry: { type: 'boolean' },
   context: { type: 'string' },
   'service-account': { type: 'string' },
@@ -233,10 +238,8 @@ function planExample(app) {
 }
 
 async function planAgents(app, options, named) {
-  const {
-    kubeconfig = '${AGENT_WORKLOADS_KUBECONFIG}',
-    approvers = 'group:default/approvers',
-  } = options;
+  const { kubeconfig = '${AGENT_WORKLOADS_KUBECONFIG}' } = options;
+  const approvers = parseApprovers(options.approvers ?? 'approvers').join(', ');
   const configs = app.configFiles.map(file => app.read(file));
   // People keep their section in any of the config files. That of the example must not keep them from a real one.
   const isOwn = text =>
@@ -269,7 +272,7 @@ async function planAgents(app, options, named) {
       : []),
     ...describeActionSources(app),
   ];
-  return { ...localPlan(keys, lines), hasAdministrators: true };
+  return { ...localPlan(keys, lines), isComplete: true };
 }
 
 /** Only a plan for a cluster needs the clone's packages, for YAML. */
@@ -305,6 +308,22 @@ async function addAdministrators(app, options, named) {
       options,
     ),
   );
+}
+
+/** Returns the lines for the plan. Unless an option asks for the settings, a config that it can't edit stops nothing. */
+function addSettings(app, options) {
+  const approvers = parseApprovers(options.approvers);
+  const defaultApprovers = options.connect ? undefined : approvers;
+  try {
+    requirePlanner('planSettings')(app, {
+      canLaunch: Boolean(approvers),
+      defaultApprovers,
+    });
+    return [];
+  } catch (error) {
+    if (defaultApprovers) throw error;
+    return [`The other settings weren't checked. ${error.message}`];
+  }
 }
 
 /** The packages can be upgraded without a cluster, unless an option asks for one. */
@@ -401,8 +420,10 @@ async function main() {
   const notes = await addAdministrators(
     app,
     values,
-    plan.hasAdministrators ? undefined : administrators,
+    plan.isComplete ? undefined : administrators,
   );
+  if (!plan.isComplete && !values.example)
+    notes.push(...addSettings(app, values));
   const hasSecrets = plan.secretNames.length > 0;
   if (hasSecrets) app.protectSecrets();
 
@@ -429,7 +450,8 @@ async function main() {
     console.log(
       'Nothing was written or applied. With --yes, there is no question.',
     );
-    if (request || account || administrators) process.exitCode = 1;
+    if (request || account || administrators || values.approvers)
+      process.exitCode = 1;
     return;
   }
   if (plan.changesCluster) console.log('Applying the manifests…');

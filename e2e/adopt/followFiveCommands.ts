@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
-import { appendFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium, expect, type Page } from '@playwright/test';
 import { hasEnded, isWaiting, Person } from '../Person';
@@ -12,18 +11,10 @@ export const NAMESPACE = 'team-platform';
 export const PLACE = { cluster: 'production', namespace: NAMESPACE };
 const BACKEND =
   'system:serviceaccount:agent-workloads-system:agent-workloads-portal';
-/** A member of a new app's only group. The plain guest is another user. */
-const AS_MEMBER =
-  'APP_CONFIG_auth_providers_guest_userEntityRef=user:default/guest';
-/** Runs that start outside Backstage need two approvers. */
-const COLLEAGUE = `---
-apiVersion: backstage.io/v1alpha1
-kind: User
-metadata: { name: colleague }
-spec: { memberOf: [guests] }
-`;
 /** Until then, the report fails after its gate. */
 export const START_REPORT_SERVER = `kubectl -n ${NAMESPACE} create configmap report-server --from-literal=READY=yes`;
+/** How long install.md says that the catalog can take to read a file again. */
+const CATALOG_REFRESH_MS = 180_000;
 export const PATIENCE = { timeout: 120_000 };
 
 export interface Options {
@@ -40,7 +31,13 @@ export function readCommands(repository: string, commit: string) {
     ['show', `${commit}:docs/how-to/install.md`],
     { cwd: __dirname, encoding: 'utf8' },
   );
-  const [first = '', writable = ''] = findCodeBlocks(guide, 'sh').map(code =>
+  const [
+    first = '',
+    writable = '',
+    addColleague = '',
+    asLauncher = '',
+    asApprover = '',
+  ] = findCodeBlocks(guide, 'sh').map(code =>
     code
       .replace('REPOSITORY_URL', repository)
       .replace(/group:default\/[\w-]+/g, 'group:default/guests')
@@ -48,7 +45,17 @@ export function readCommands(repository: string, commit: string) {
   );
   const [clone, build, connect, install, start, ...more] = first.split('\n');
   assert(clone && build && connect && install && start && more.length === 0);
-  return { clone, build, connect, install, start, writable };
+  return {
+    clone,
+    build,
+    connect,
+    install,
+    start,
+    writable,
+    addColleague,
+    asLauncher,
+    asApprover,
+  };
 }
 
 export async function inBrowser(
@@ -118,7 +125,21 @@ export async function readFailureLog(page: Page): Promise<void> {
   await page.getByText('Copied 42 tables').first().waitFor();
 }
 
-/** Launches a run, and waits until it is at its gate. */
+/** Signs in as the user whom the backend takes its guest for, once the catalog has read that user's group. */
+export async function signInMember(backend: string, user: string) {
+  let person: Person | undefined;
+  await expect(async () => {
+    person = await Person.signIn(backend, '', 'guest');
+    const response = await person.ask('/auth/v1/userinfo');
+    const { sub, ent } = (await response.json()).claims;
+    expect(sub).toBe(user);
+    expect(ent).toHaveLength(2);
+  }).toPass({ timeout: CATALOG_REFRESH_MS });
+  assert(person);
+  return person;
+}
+
+/** Launches a run for production, and waits until it is at its start gate. */
 export async function launchReport(launcher: Person) {
   const { name } = await launcher.client.launch(
     {
@@ -131,6 +152,7 @@ export async function launchReport(launcher: Person) {
   const run = { ...PLACE, name };
   const [gate] = (await launcher.until(run, isWaiting)).gateHistory;
   assert(gate);
+  expect(gate.nodeId).toBe('start_1');
   return { run, gate };
 }
 
@@ -140,14 +162,13 @@ export async function approve(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: 'Approve', exact: true }).click();
 }
 
-/** Runs the five commands, until a browser shows a failed run's log. Returns the guest who has signed in. */
+/** Runs the five commands, until a browser shows a failed run's log. */
 export async function seeRuns(
   adopter: Adopter,
   commands: ReturnType<typeof readCommands>,
   options: Options,
-): Promise<Person> {
-  const { folder, shell, confirm, whileRunning } = adopter;
-  appendFileSync(join(folder, 'examples/org.yaml'), COLLEAGUE);
+): Promise<void> {
+  const { shell, confirm, whileRunning } = adopter;
   await addTeamNamespace(adopter, NAMESPACE);
   await runBackup(adopter, 'backup-monday', 'Succeeded');
 
@@ -159,7 +180,7 @@ export async function seeRuns(
   expect(await shell('git status --porcelain')).not.toMatch(/\.env|local/);
   await assertReadOnly(adopter);
 
-  return whileRunning(commands.start, async urls => {
+  await whileRunning(commands.start, async urls => {
     await untilSetupPasses(urls.backend, NAMESPACE, { strict: true });
     const guest = await Person.signIn(urls.backend, '', 'guest');
     await runBackup(adopter, 'backup-tuesday', 'Failed');
@@ -170,7 +191,6 @@ export async function seeRuns(
     }).toPass(PATIENCE);
     const list = `${urls.pages}/agent-workloads`;
     await inBrowser(options, 'read-only', list, readFailureLog);
-    return guest;
   });
 }
 
@@ -181,17 +201,29 @@ export async function followFiveCommands(
 ): Promise<void> {
   const { shell, confirm, whileRunning } = adopter;
   const commands = readCommands(options.repository, 'HEAD');
-  const launcher = await seeRuns(adopter, commands, options);
+  await seeRuns(adopter, commands, options);
 
   await confirm(commands.writable);
+  await shell(commands.addColleague);
+  const { launcher, run, gate } = await whileRunning(
+    commands.asLauncher,
+    async ({ backend }) => {
+      const colleague = await signInMember(backend, 'user:default/colleague');
+      await untilSetupPasses(backend, NAMESPACE, { strict: true });
+      return { launcher: colleague, ...(await launchReport(colleague)) };
+    },
+  );
+  expect(await shell(`kubectl -n ${NAMESPACE} get pods -o name`)).not.toContain(
+    'publish',
+  );
+
   // The launcher's token outlives the restart, because the database does.
-  await whileRunning(`${AS_MEMBER} ${commands.start}`, async urls => {
+  await whileRunning(commands.asApprover, async urls => {
     await untilSetupPasses(urls.backend, NAMESPACE, { strict: true });
     const approver = await Person.signIn(urls.backend, '', 'guest');
     const notifications = await approver.ask('/notifications/notifications');
     expect(await notifications.text()).toContain('backup');
 
-    const { run, gate } = await launchReport(launcher);
     const inbox = `${urls.pages}/agent-workloads/approvals`;
     await inBrowser(options, 'gate', inbox, async page => {
       await approve(page, run.name);

@@ -26,6 +26,7 @@ import {
   connectOtherTeam,
   OTHER_NAMESPACE,
   readLog,
+  signInAs,
   WITH_SERVICE,
 } from './separateTeams';
 
@@ -108,16 +109,20 @@ export async function upgrade(adopter: Adopter, { repository }: Options) {
 
 /** Makes the connection writable, adds a second team, and leaves a run at its gate for production. */
 export async function useUpgradedLaptop(adopter: Adopter) {
-  const { connect, writable, start } = readCommands(ORIGIN, 'HEAD');
+  const { connect, writable, addColleague, start } = readCommands(
+    ORIGIN,
+    'HEAD',
+  );
   await adopter.confirm(writable);
+  await adopter.shell(addColleague);
   await adopter.shell(START_REPORT_SERVER);
   await connectOtherTeam(adopter, connect);
   return adopter.whileRunning(`${WITH_SERVICE} ${start}`, async urls => {
+    const launcher = await signInAs(adopter, urls, 'colleague');
     await untilSetupPasses(urls.backend, 'team-platform', { strict: true });
     await assertTeamsAreSeparate(adopter, urls);
     await runBackup(adopter, 'backup-wednesday', 'Succeeded');
     await untilHistoryHas(urls, 'backup-wednesday', { isLaptop: true });
-    const launcher = await Person.signIn(urls.backend, '', 'guest');
     return (await launchReport(launcher)).run;
   });
 }

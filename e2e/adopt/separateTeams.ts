@@ -14,6 +14,7 @@ import {
   PATIENCE,
   PLACE,
   runBackup,
+  signInMember,
 } from './followFiveCommands';
 import type { Adopter, Urls } from './followGuide';
 
@@ -66,27 +67,23 @@ export async function connectOtherTeam(adopter: Adopter, connect: string) {
 }
 
 /** A new app can only sign in its guest, but reloads the config that says who that is. */
-async function signInAs({ folder }: Adopter, { backend }: Urls, name: string) {
+export async function signInAs(
+  { folder }: Adopter,
+  { backend }: Urls,
+  name: string,
+) {
   const file = join(folder, 'app-config.local.yaml');
   const config = readFileSync(file, 'utf8');
-  const signInWith = async (text: string, user: string) => {
-    writeFileSync(file, text);
-    let person: Person | undefined;
-    await expect(async () => {
-      person = await Person.signIn(backend, '', 'guest');
-      const response = await person.ask('/auth/v1/userinfo');
-      const { sub, ent } = (await response.json()).claims;
-      expect(sub).toBe(user);
-      // A user has a group once the catalog has read it.
-      if (text !== config) expect(ent).toHaveLength(2);
-    }).toPass(PATIENCE);
-    assert(person);
-    return person;
-  };
   const user = `user:default/${name}`;
   const guest = `auth: { providers: { guest: { userEntityRef: ${user} } } }\n`;
-  const person = await signInWith(config + guest, user);
-  await signInWith(config, 'user:development/guest');
+  writeFileSync(file, config + guest);
+  const person = await signInMember(backend, user);
+  writeFileSync(file, config);
+  await expect(async () => {
+    const plain = await Person.signIn(backend, '', 'guest');
+    const response = await plain.ask('/auth/v1/userinfo');
+    expect((await response.json()).claims.sub).toBe('user:development/guest');
+  }).toPass(PATIENCE);
   return person;
 }
 

@@ -47,6 +47,8 @@ backend:
   database: { client: better-sqlite3, connection: ':memory:' }
 `;
 
+const GUIDE = parse(readConfigBlock('agentWorkloads')).agentWorkloads;
+
 let temporary;
 let folder;
 const read = file => fs.readFileSync(join(folder, file), 'utf8');
@@ -144,12 +146,9 @@ test('connects a namespace read-only, with the config of the guide', () => {
   assert.match(screen, /https:\/\/prod\.example \(context prod\)/);
   assert.match(screen, /RoleBinding team-a\/agent-workloads-portal-read-only/);
   assert.match(screen, /no notifications plugin[^]*^ {2}yarn start$/m);
-  const { approvals, ...guide } = parse(
-    readConfigBlock('agentWorkloads'),
-  ).agentWorkloads;
+  const { approvals, approvalFloor, cleanup, defaults, ...guide } = GUIDE;
   assert.deepEqual(readSection(), {
     ...guide,
-    defaults: { gateSeconds: guide.defaults.gateSeconds },
     connectedNamespaces: [{ ...ENTRY, readOnly: true }],
   });
   assert.ok(read('app-config.yaml').startsWith(CONFIG));
@@ -886,6 +885,135 @@ test('refuses launchers that would have no effect, and malformed lists', () => {
     [`${CONNECT} --administrators ${GUEST}`, /also applies in production/],
   ])
     assertRefused(`${flags} --yes`, message);
+});
+
+const LEADS = ['group:default/leads'];
+const readRules = () => readSection().connectedNamespaces[0].approvalRules;
+const editMain = (...change) =>
+  write({ 'app-config.yaml': read('app-config.yaml').replace(...change) });
+
+test("the guide's commands hold every launch of its template", () => {
+  const guide = fs.readFileSync(inRoot('docs/how-to/install.md'), 'utf8');
+  for (const [, flags] of guide
+    .replace(/ \\\r?\n +/g, ' ')
+    .matchAll(/add-to-backstage\.js \. (.*)/g))
+    connect(flags);
+  assert.deepEqual(readRules(), [
+    {
+      name: 'start-gate',
+      beforeStart: true,
+      match: { template: ['sales-report'] },
+      approvers: ['group:default/guests'],
+    },
+  ]);
+});
+
+test('--start-gate adds its templates to one rule, which follows --approvers', () => {
+  connect(`${CONNECT} --approvers leads --template free`);
+  connect('--connect team-a --template report --start-gate');
+  const flags = '--connect team-a --template deploy-* --start-gate';
+  connect(flags);
+  assert.match(connect(flags), /Nothing to change/);
+  const rule = {
+    name: 'start-gate',
+    beforeStart: true,
+    match: { template: ['report', 'deploy-*'] },
+  };
+  assert.deepEqual(readRules(), [{ ...rule, approvers: LEADS }]);
+  connect('--connect team-a --approvers sre');
+  assert.deepEqual(readRules(), [{ ...rule, approvers: [SRE] }]);
+
+  editMain(/(?<= {10}approvers: ).*/, '[user:default/ada]');
+  connect('--connect team-a --approvers leads');
+  assert.deepEqual(readRules(), [{ ...rule, approvers: ['user:default/ada'] }]);
+});
+
+test("refuses a start gate that wouldn't hold, or that the backend would refuse", () => {
+  const gate = '--template report --start-gate --yes';
+  assertRefused('--start-gate', /--start-gate needs --connect/);
+  assertRefused(`${CONNECT} --approvers a --start-gate`, /Add --template/);
+  assertRefused(`${CONNECT} ${gate}`, /Add --approvers/);
+  assertRefused(`${CONNECT} --approvers a,b,c,d,e,f,g ${gate}`, /1 to 6/);
+  connect(`${CONNECT} --approvers a --template deploy --start-gate`);
+  editMain(/^( +)template: .*\n/m, '$&$1parameters: { env: production }\n');
+  assertRefused(`${CONNECT} ${gate}`, /wouldn't hold every launch/);
+  editMain(/approvalRules:/, rules =>
+    Array.from({ length: 15 }, (_, index) => `- name: rule-${index}`).reduce(
+      (text, rule) => `${text}\n        ${rule}`,
+      rules,
+    ),
+  );
+  editMain('name: start-gate', 'name: production');
+  assertRefused(`${CONNECT} ${gate}`, /already has 16 approval rules/);
+});
+
+const readOptionalSettings = (file = 'app-config.yaml') =>
+  Object.fromEntries(
+    Object.entries(parse(read(file)).agentWorkloads).filter(([key]) =>
+      ['cleanup', 'approvalFloor', 'defaults'].includes(key),
+    ),
+  );
+const FOR_AGENTS = {
+  cleanup: { after: { days: 30 } },
+  approvalFloor: { threshold: '0.95', opaPolicy: 'strict' },
+  defaults: { approvers: LEADS, gateSeconds: 259200 },
+};
+
+test('adds each setting when it starts to apply', () => {
+  connect(CONNECT);
+  connect('--administrators platform');
+  assert.deepEqual(readOptionalSettings(), {});
+  connect('--connect team-a --approvers a');
+  assert.deepEqual(readOptionalSettings(), { cleanup: FOR_AGENTS.cleanup });
+  assertRefused('--approvers leads', /Nothing was written/);
+  connect('--approvers leads');
+  assert.deepEqual(readOptionalSettings(), FOR_AGENTS);
+  assert.match(connect('--approvers leads'), /Nothing to change/);
+});
+
+test('a new installation for agents has the same settings, and keeps them for a connection', () => {
+  connect('--approvers leads --administrators platform --kubeconfig a');
+  assert.deepEqual(readOptionalSettings(), FOR_AGENTS);
+  connect(`${CONNECT} --approvers a`);
+  assert.deepEqual(readOptionalSettings(), FOR_AGENTS);
+});
+
+for (const [name, added] of Object.entries({
+  requests: 'approvals: { namespace: requests }',
+  agents: 'provisioning: { sharedServices: [{ values: { agentImage: a } }] }',
+}))
+  test(`gives a floor to ${name} that were added by hand, unless the config has one`, () => {
+    connect(CONNECT);
+    editMain(/$/, `  ${added}\n`);
+    const config = read('app-config.yaml');
+    write({ [LOCAL]: 'agentWorkloads:\n  approvalFloor: { mode: Manual }\n' });
+    connect('--from=registry');
+    assert.deepEqual(readOptionalSettings(), {
+      approvalFloor: FOR_AGENTS.approvalFloor,
+      defaults: { gateSeconds: 259200 },
+    });
+    write({ 'app-config.yaml': `${config}  approvalFloor: {}\n` });
+    assert.match(connect('--from=registry'), /Nothing to change/);
+  });
+
+test('--approvers without --connect changes no value but the default approvers', () => {
+  connect(CONNECT);
+  editMain(/$/, "  approvalFloor: { threshold: '0.99' }\n  defaults:\n");
+  write({
+    [PRODUCTION]:
+      'agentWorkloads:\n  cleanup: {}\n  defaults: { approvers: [a], gateSeconds: 60 }\n',
+  });
+  connect('--approvers leads');
+  assert.deepEqual(readOptionalSettings(), {
+    approvalFloor: { threshold: '0.99', opaPolicy: 'strict' },
+    defaults: { approvers: LEADS },
+  });
+  assert.deepEqual(readOptionalSettings(PRODUCTION), {
+    cleanup: {},
+    defaults: { approvers: LEADS, gateSeconds: 60 },
+  });
+  editMain('defaults:', 'defaults: &shared');
+  assertRefused('--approvers sre --yes', /defaults has a YAML anchor/);
 });
 
 const WITH_GUEST = `${CONFIG}auth:\n  providers:\n    guest: {}\n`;

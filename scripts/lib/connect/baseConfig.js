@@ -45,14 +45,11 @@ function buildBaseConfig({
 }
 
 /**
- * Agents also store files, and can be auto-approved.
+ * Agents also store files.
  * @type {(options: { kubeconfig: string, approvers: string, administrators: string[] }) => string}
  */
 const buildAgentConfig = ({ administrators, ...options }) =>
-  `${buildBaseConfig(options).replace(
-    'approvalFloor: {',
-    '$& opaPolicy: strict,',
-  )}  administrators: [${administrators
+  `${buildBaseConfig(options)}  administrators: [${administrators
     .map(one => (one === '*' ? "'*'" : one))
     .join(', ')}]\n${AGENT_FILES}`;
 

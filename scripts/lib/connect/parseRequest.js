@@ -13,6 +13,7 @@ const GUEST = 'user:development/guest';
  * @property {string[]} [approvers]
  * @property {Template[]} templates
  * @property {string[]} [launchers] Of each of these templates.
+ * @property {boolean} startGate Whether every launch of these templates waits for approval.
  * @property {boolean} retry
  * @property {string} [context]
  * @property {string} [kubeconfig]
@@ -41,6 +42,10 @@ const toEntityRefs = (flag, text, keywords) => [
       .map(one => (keywords.includes(one) ? one : toEntityRef(flag, one))),
   ),
 ];
+
+/** @type {(text?: string) => string[] | undefined} */
+const parseApprovers = text =>
+  text?.split(',').map(ref => toEntityRef('--approvers', ref));
 
 /** @type {(text: string) => string[]} */
 function parseAdministrators(text) {
@@ -91,7 +96,7 @@ function parseAccount({ 'service-account': text, kubeconfig, example }) {
 /**
  * Reads the flags for a connection. Undefined without `--connect`.
  * @param {{ connect?: string, owner?: string, approvers?: string, template?: string[], launchers?: string, retry?: boolean, context?: string,
- *   kubeconfig?: string, example?: boolean, 'service-account'?: string }} flags
+ *   'start-gate'?: boolean, kubeconfig?: string, example?: boolean, 'service-account'?: string }} flags
  * @returns {Request | undefined}
  */
 function parseRequest(flags) {
@@ -101,9 +106,13 @@ function parseRequest(flags) {
       "--example has its own cluster, so it can't be used with --context.",
     );
   if (namespace === undefined) {
-    const stray = ['owner', 'template', 'launchers', 'retry'].find(
-      name => name in flags,
-    );
+    const stray = [
+      'owner',
+      'template',
+      'launchers',
+      'start-gate',
+      'retry',
+    ].find(name => name in flags);
     if (stray) throw new Error(`--${stray} needs --connect NAMESPACE.`);
     return undefined;
   }
@@ -115,21 +124,21 @@ function parseRequest(flags) {
     throw new Error(
       `--connect must be the name of one namespace. It is "${namespace}". For a pattern, see docs/how-to/connect-a-namespace.md#connect-many-namespaces.`,
     );
-  if (flags.launchers !== undefined && !flags.template)
+  const forTemplates = ['launchers', 'start-gate'].find(name => name in flags);
+  if (forTemplates && !flags.template)
     throw new Error(
-      '--launchers applies to the templates of the same command. Add --template NAME for each.',
+      `--${forTemplates} applies to the templates of the same command. Add --template NAME for each.`,
     );
   return {
     namespace,
     owner: owner === undefined ? owner : toEntityRef('--owner', owner),
-    approvers: approvers
-      ?.split(',')
-      .map(ref => toEntityRef('--approvers', ref)),
+    approvers: parseApprovers(approvers),
     templates: (flags.template ?? []).map(toTemplate),
     launchers:
       flags.launchers === undefined
         ? undefined
         : toEntityRefs('--launchers', flags.launchers, ['*', '{owner}']),
+    startGate: flags['start-gate'] ?? false,
     retry: flags.retry ?? false,
     context,
     kubeconfig,
@@ -137,4 +146,10 @@ function parseRequest(flags) {
   };
 }
 
-module.exports = { GUEST, parseAccount, parseAdministrators, parseRequest };
+module.exports = {
+  GUEST,
+  parseAccount,
+  parseAdministrators,
+  parseApprovers,
+  parseRequest,
+};

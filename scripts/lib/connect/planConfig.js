@@ -84,7 +84,8 @@ function assertEditable(app) {
 }
 
 /**
- * A new installation gets the guide's config, and an existing one only the keys for sealing and signing that it lacks.
+ * A new installation gets what a read-only connection needs of the guide's config, and an existing one only the keys
+ * for sealing and signing that it lacks.
  * @type {(app: AppFolder, request: Request) => void}
  */
 function addBaseConfig(app, { kubeconfig, context, account }) {
@@ -98,10 +99,13 @@ function addBaseConfig(app, { kubeconfig, context, account }) {
   /** @type {(key: string) => boolean} */
   const isMissing = key =>
     listFilesWith(app, key).length === 0 &&
-    (key !== 'namespaceSelector' || isMissing('namespaces')) &&
-    (!existing || KEYS.some(one => one.section === key));
-  const pairs = (isMap(section) ? section.items : []).filter(({ key }) =>
-    isMissing(String(key)),
+    (key !== 'namespaceSelector' || isMissing('namespaces'));
+  const needed = [
+    ...(existing ? [] : ['clusters', 'namespaceSelector']),
+    ...KEYS.map(one => one.section),
+  ];
+  const pairs = (isMap(section) ? section.items : []).filter(
+    ({ key }) => needed.includes(String(key)) && isMissing(String(key)),
   );
   /** @type {(document: import('yaml').Document) => void} */
   const addPairs = document => {

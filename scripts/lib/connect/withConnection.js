@@ -2,6 +2,7 @@
 'use strict';
 const { isAlias, isMap, isScalar, isSeq, visit } = require('yaml');
 const { editSection } = require('./editSection');
+const { planStartGate } = require('./planStartGate');
 
 /** @typedef {import('./parseRequest').Request} Request */
 
@@ -68,6 +69,7 @@ const withConnection = (text, request, { index, cluster }) =>
         `The entry of ${namespace} has a YAML anchor or alias, so other namespaces may share its values. Change it by hand.`,
       );
     }
+    const gate = planStartGate(entry.toJSON(), request);
     set([...path, 'owner'], owner);
     set([...path, 'approvers'], approvers);
     if (approvers && entry.get('readOnly')) {
@@ -90,6 +92,12 @@ const withConnection = (text, request, { index, cluster }) =>
       } else if (template.parameters || launchers)
         set([...path, 'templates', at], template);
     }
+    if (!gate) return;
+    const rulePath = [...path, 'approvalRules', gate.index];
+    if (document.hasIn(rulePath)) {
+      set([...rulePath, 'match', 'template'], gate.rule.match?.template);
+      set([...rulePath, 'approvers'], gate.rule.approvers);
+    } else append([...path, 'approvalRules'], gate.rule);
   });
 
-module.exports = { withConnection };
+module.exports = { sharesValues, withConnection };

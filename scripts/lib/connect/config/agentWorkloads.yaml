@@ -11,10 +11,10 @@ agentWorkloads:
     key: ${AGENT_WORKLOADS_INTEGRITY_KEY}
   signing:
     key: ${AGENT_WORKLOADS_SIGNING_KEY}
-  approvalFloor: { threshold: '0.95', allowSelfApproval: false }
+  approvalFloor: { threshold: '0.95', opaPolicy: strict }
   defaults:
     approvers: [group:default/guests]
-    gateSeconds: 259200 # they have three days
+    gateSeconds: 259200 # three days, except in connected namespaces
   approvals:
     cluster: production
     namespace: agent-workloads-approvals
