@@ -282,7 +282,7 @@ spec:
           exclusiveMinimum: 0
         runTokens:
           title: Token limit per run
-          description: Also works for models without a known price.
+          description: For a model without a known price, set only this limit.
           type: integer
           minimum: 1
         monthUsd:

@@ -439,7 +439,8 @@ describe('a budget', () => {
     [{ usd: 1.3 }, 'claude-sonnet-4-5', 31, 'budget of $1.3'],
     [{ tokens: 22_000 }, 'gpt-4o', 2, 'budget of 22,000 tokens'],
     [{ usd: 9 }, 'embedded-stand-in', 1, 'price is unknown'],
-    [{ usd: 9, tokens: 40_000 }, 'embedded-stand-in', 4, '40,000 tokens'],
+    [{ usd: 9, tokens: 40_000 }, 'embedded-stand-in', 1, 'price is unknown'],
+    [{ tokens: 40_000 }, 'embedded-stand-in', 4, '40,000 tokens'],
   ])(
     'of %j lets parallel calls of %s pass %i times',
     async (budget, model, passed, text) => {
@@ -450,6 +451,12 @@ describe('a budget', () => {
       });
     },
   );
+
+  it('refuses a model without a price after its only call', async () => {
+    const meter = await startMeter(await startGateway(), { usd: 9 });
+    await (await meter.call(CHAT, { model: 'embedded-stand-in' })).text();
+    expect((await meter.finish()).limitReached).toBe(true);
+  });
 
   it('is exceeded by one call, also if calls suddenly cost more', async () => {
     const sizes = [2000, 2000];

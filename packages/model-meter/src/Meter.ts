@@ -7,6 +7,7 @@ import {
   findLimit,
   hasLimit,
   isMeasured,
+  lacksPrice,
   type Limit,
 } from './budget';
 import { ModelCall } from './ModelCall';
@@ -52,7 +53,8 @@ export class Meter {
 
   /**
    * Runs `send` and counts it, or rejects if the budget is used up. Under a budget, calls take turns: a call's cost is
-   * known only when it ends, so any two that overlap could both exceed the budget.
+   * known only when it ends, so any two that overlap could both exceed the budget. For the same reason, a call without a
+   * price is rejected only after it was sent.
    */
   count<T>(
     model: string,
@@ -60,10 +62,14 @@ export class Meter {
     signal?: AbortSignal,
   ): Promise<T> {
     const turn = hasLimit(this.options.budget) ? this.settled : undefined;
-    const result = Promise.resolve(turn).then(() => {
+    const result = Promise.resolve(turn).then(async () => {
       signal?.throwIfAborted();
       const call = new ModelCall(model.slice(0, 256), this.options.url);
-      return this.run(call, send);
+      const answer = await this.run(call, send);
+      // Otherwise a step that needs only one call would never be refused.
+      if (lacksPrice(this.options.budget, this.entries))
+        this.refuse('no-price');
+      return answer;
     });
     this.settled = Promise.allSettled([this.settled, result]).then(() => {});
     return result;
@@ -80,11 +86,9 @@ export class Meter {
     send: (call: ModelCall) => Promise<T>,
   ): Promise<T> {
     const { budget, earlier = [], share } = this.options;
-    this.limit ??= findLimit(budget, [...earlier, ...this.entries]);
-    if (this.limit) {
-      this.write(false);
-      throw new Error(this.limitMessage);
-    }
+    const limit =
+      this.limit ?? findLimit(budget, [...earlier, ...this.entries]);
+    if (limit) this.refuse(limit);
     // If the pod is killed now, the file still has this call.
     this.open.add(call);
     try {
@@ -100,6 +104,12 @@ export class Meter {
       const content = this.write(false);
       await share?.(content);
     }
+  }
+
+  private refuse(limit: Limit): never {
+    this.limit = limit;
+    this.write(false);
+    throw new Error(this.limitMessage);
   }
 
   private write(isFinal: boolean): string {

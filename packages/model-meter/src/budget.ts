@@ -29,6 +29,7 @@ export function findLimit(
   entries: UsageEntry[],
 ): Limit | undefined {
   if (!hasLimit(budget)) return undefined;
+  if (lacksPrice(budget, entries)) return 'no-price';
   const measured = entries.filter(isMeasured);
   const calls = sum(entries.map(entry => entry.calls ?? 1));
   const measuredCalls = sum(measured.map(entry => entry.calls ?? 1));
@@ -40,12 +41,31 @@ export function findLimit(
     entry['gen_ai.usage.output_tokens'],
   ]);
   if (sum(tokens) * factor >= (budget.tokens ?? Infinity)) return 'tokens';
-  const costs = measured.map(
-    entry => entry.costUsd ?? getListPrice(entry)?.usd,
+  const usd = sum(measured.map(getCost)) * factor;
+  return usd >= (budget.usd ?? Infinity) ? 'usd' : undefined;
+}
+
+/** True if a budget in dollars can't count a call. */
+export function lacksPrice(budget: Budget, entries: UsageEntry[]): boolean {
+  // A gateway names the price at the end of a stream, so the tokens of an aborted one have none.
+  const isAborted = (entry: UsageEntry) =>
+    entry.calls === 0 &&
+    entries.some(
+      other =>
+        !isMeasured(other) &&
+        other['gen_ai.request.model'] === entry['gen_ai.request.model'],
+    );
+  return (
+    budget.usd !== undefined &&
+    entries.some(
+      entry =>
+        isMeasured(entry) && getCost(entry) === undefined && !isAborted(entry),
+    )
   );
-  if (sum(costs) * factor >= (budget.usd ?? Infinity)) return 'usd';
-  const isUnlimited = costs.includes(undefined) && budget.tokens === undefined;
-  return isUnlimited ? 'no-price' : undefined;
+}
+
+function getCost(entry: UsageEntry): number | undefined {
+  return entry.costUsd ?? getListPrice(entry)?.usd;
 }
 
 export function describeLimit(limit: Limit, budget: Budget): string {
@@ -53,7 +73,7 @@ export function describeLimit(limit: Limit, budget: Budget): string {
   return {
     usd: `The run reached its budget of $${budget.usd}.`,
     tokens: `The run reached its budget of ${tokens} tokens.`,
-    'no-price': `The model's price is unknown, so the budget of $${budget.usd} can't be enforced. Add runTokens to the pipeline's budget, or set a price in the gateway.`,
+    'no-price': `The model's price is unknown, so the budget of $${budget.usd} can't be enforced. Set a price in the gateway, or replace runUsd and monthUsd with runTokens in the pipeline's budget.`,
     'no-usage':
       "The model reports no usage, so the budget can't be enforced. Use a gateway that reports it.",
   }[limit];

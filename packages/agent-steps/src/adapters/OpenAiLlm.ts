@@ -195,8 +195,10 @@ export class OpenAiLlm implements Llm {
   }
 
   private explain(error: unknown): string {
-    const limit = this.options.meter?.limitMessage;
-    if (limit) return `the model was not asked. ${limit.replace(/\.$/, '')}`;
+    const { limit, limitMessage } = this.options.meter ?? {};
+    const refusal = limit === 'no-price' ? "can't be used" : 'was not asked';
+    if (limitMessage)
+      return `the model ${refusal}. ${limitMessage.replace(/\.$/, '')}`;
     // The error for an invalid header would quote it.
     if (/[^ -~]/.test(this.options.apiKey.trim()))
       return "the model's key contains a line break or another invalid character. Check the Secret agent-workloads-litellm";

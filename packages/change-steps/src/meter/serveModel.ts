@@ -53,8 +53,9 @@ export async function serveModel(
     }
     forward(request, response, upstream, dispatcher).catch(error => {
       const { limitMessage } = upstream.meter;
-      if (response.headersSent) response.destroy();
-      else if (limitMessage) refuse(response, 402, limitMessage);
+      if (response.headersSent) {
+        if (!response.writableEnded) response.destroy();
+      } else if (limitMessage) refuse(response, 402, limitMessage);
       else
         refuse(
           response,

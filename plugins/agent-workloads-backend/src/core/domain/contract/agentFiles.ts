@@ -84,7 +84,7 @@ const requestSchema = z
           .positive()
           .optional()
           .describe(
-            "The maximum cost in US dollars. Absent if cost isn't limited.",
+            "The maximum cost in US dollars: the pipeline's `runUsd`, or else its `monthUsd`. Don't call a model without a price under it. Absent if cost isn't limited.",
           ),
         tokens: z
           .int()

@@ -27,7 +27,10 @@ async function launch(budget: string) {
 
 it.each([
   ['{"runUsd":2,"runTokens":500,"monthUsd":9}', { usd: 2, tokens: 500 }],
-  ['{"monthUsd":9}', undefined],
+  ['{"monthUsd":9}', { usd: 9 }],
+  ['{"runTokens":500,"monthUsd":9}', { usd: 9, tokens: 500 }],
+  ['{"runTokens":500}', { tokens: 500 }],
+  ['{}', undefined],
 ])('gives steps the limits per run of %s', async (budget, expected) => {
   const { store } = await launch(budget);
   const file = JSON.parse(store.files.get(`${RUN.name}-request`) ?? 'null');

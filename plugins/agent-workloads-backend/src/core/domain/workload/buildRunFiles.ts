@@ -47,7 +47,11 @@ export function buildRequestFile(options: {
   const { workflowName, workload, pipeline, attempt, feedback } = options;
   if (!options.mounted.has(REQUEST_MOUNT)) return [];
   const { spec, metadata } = workload;
-  const { runUsd: usd, runTokens: tokens } = options.budget ?? {};
+  const { runUsd, runTokens: tokens, monthUsd } = options.budget ?? {};
+  // Steps refuse a model without a price only under a limit in dollars, and a monthly budget can't count its calls.
+  const usd = runUsd ?? monthUsd;
+  const toBudget = (limit: number | undefined) =>
+    (limit ?? tokens) === undefined ? undefined : { usd: limit, tokens };
   const filled = new Set<string>(BUILT_IN_USER_PARAMETERS);
   const declared = (pipeline.arguments?.parameters ?? []).flatMap(
     ({ name, value, default: preset }) => {
@@ -69,15 +73,20 @@ export function buildRequestFile(options: {
     ...(spec.targetUrls && { targetUrls: spec.targetUrls }),
     ...(feedback && { feedback }),
     ...(options.target && { target: options.target }),
-    ...((usd ?? tokens) && { budget: { usd, tokens } }),
+    budget: toBudget(usd),
   };
-  const withSeries = { ...request, series: options.series };
+  const { series, origin } = options;
+  const legacy = { ...request, budget: toBudget(runUsd) };
   return [
     {
       configMap: `${workflowName}-${REQUEST_MOUNT}`,
       name: 'request.json',
-      text: JSON.stringify({ ...withSeries, ...options.origin }),
-      legacyTexts: [JSON.stringify(request), JSON.stringify(withSeries)],
+      text: JSON.stringify({ ...request, series, ...origin }),
+      legacyTexts: [
+        legacy,
+        { ...legacy, series },
+        { ...legacy, series, ...origin },
+      ].map(each => JSON.stringify(each)),
     },
   ];
 }
