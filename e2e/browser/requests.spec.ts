@@ -236,8 +236,7 @@ test('after a failure or without a right, the rest waits for Continue', async ({
 });
 
 test('the policy alone runs only what the config lists', async () => {
-  // The pipeline of `npm start` has a policy of its own.
-  const pipeline = 'plain-approvals';
+  const pipeline = freshName('plain');
   const rita = await aRequester('pipeline.yaml', pipeline);
   const alone = { pipeline, mode: 'PolicyThenManual', confidence: 1 };
   const look = {
@@ -246,6 +245,22 @@ test('the policy alone runs only what the config lists', async () => {
     use: 'catalog:get-catalog-entity',
     parameters: { kind: 'User', name: 'adam' },
   };
+  const claimed = await ask(rita, { ...alone, actions: [look] });
+  await expect
+    .poll(() => rita.client.getApproval(claimed.id))
+    .toMatchObject({
+      state: 'Waiting',
+      policyReasons: expect.arrayContaining([
+        expect.stringContaining('what a request says about itself'),
+      ]),
+    });
+  await rita.client.withdrawApproval(claimed.id);
+
+  const { client } = await Person.signIn(PORTAL, 'petra');
+  const { version } = await client.getPolicy(refOf(pipeline));
+  const text = `package agent_workloads.gate
+decision := {"verdict": "allow"} if input.requester == "user:default/rita"`;
+  await client.putPolicy(refOf(pipeline), { text, tests: '', version });
   const listed = await ask(rita, { ...alone, actions: [look] });
   expect((await endOf(rita, listed.id)).actions[0]?.result).toMatchObject({
     state: 'done',

@@ -23,18 +23,17 @@ export function isRequestId(name: string): boolean {
 
 /**
  * Reassembles the JSON of an approval request from a workload's parameters `request_01` to `request_12`, each of
- * which holds a part of the text. Returns undefined if `request_01` isn't set.
+ * which holds a part of the text. Returns undefined if none is set.
  * @public
  */
 export function requestInParts(
   parameters: Readonly<Record<string, string>> = {},
 ): string | undefined {
-  if (parameters.request_01 === undefined) return undefined;
-  return Object.keys(parameters)
+  const parts = Object.keys(parameters)
     .filter(name => /^request_\d\d$/.test(name))
     .sort()
-    .map(name => parameters[name])
-    .join('');
+    .map(name => parameters[name]);
+  return parts.length > 0 ? parts.join('') : undefined;
 }
 
 /** Returns the path of a scaffolder task's page. The ID is URL-encoded. @public */

@@ -72,6 +72,8 @@ export interface PolicyInput {
     /** True if people have approved a run with exactly these steps before. */
     approvedBefore: boolean;
   };
+  /** True for an approval request. Whoever asks chooses its `actions` and `confidence`. */
+  isRequest?: boolean;
   /** The catalog entity that the run works on, if its pipeline has one. */
   target?: {
     entityRef: string;

@@ -78,7 +78,7 @@ export const createApprovalAction = (
           z
             .enum(['Manual', 'PolicyThenManual'])
             .describe(
-              "Who decides on the request. `Manual` always requires a person's approval, and app-config or the pipeline can enforce it. `PolicyThenManual` lets the policy auto-approve, and asks approvers if it requires a review. The step reports a confidence of 1 to the policy, so it meets any minimum confidence unless an action states a lower one. Default: `Manual`.",
+              "Who decides on the request. `Manual` always requires a person's approval, and app-config or the pipeline can enforce it. `PolicyThenManual` lets the pipeline's own policy or auto-approval rules approve it, and asks approvers otherwise. Default: `Manual`.",
             )
             .optional(),
         timeout: z =>

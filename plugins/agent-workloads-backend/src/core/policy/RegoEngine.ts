@@ -2,10 +2,14 @@ import { createHash } from 'node:crypto';
 import type {
   PolicyInput,
   PolicyReason,
-  PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { PolicyError } from '../domain/rules/policyErrors';
-import { parseRegoRules, type RegoRule } from '../domain/rules/parseRegoRules';
+import type { PipelineVerdict } from '../domain/rules/overruleWithTeamRules';
+import {
+  hasPlaceholderDecision,
+  parseRegoRules,
+  type RegoRule,
+} from '../domain/rules/parseRegoRules';
 import { TEAM_RULES_ENTRYPOINT, type TeamRule } from '../domain/rules/teamRule';
 import type { PolicyText, RegoProblem } from './formatRegoErrors';
 import { PolicyWorker, type RegoRequest } from './PolicyWorker';
@@ -43,6 +47,12 @@ function readTitledRules(
   }));
 }
 
+function describeDecision(
+  written: readonly RegoRule[],
+): Pick<PipelineVerdict, 'hasOnlyRules'> {
+  return hasPlaceholderDecision(written) ? { hasOnlyRules: true } : {};
+}
+
 /** Identifies a policy's source and the settings that it reads. */
 export function computePolicyRevision(
   text: string,
@@ -71,7 +81,7 @@ export class RegoEngine {
     policy: PolicyText,
     input: PolicyInput,
     signal: AbortSignal,
-  ): Promise<PolicyVerdict> {
+  ): Promise<PipelineVerdict> {
     const getOutcomes = await this.#evaluate(
       policy,
       ['decision'],
@@ -83,6 +93,7 @@ export class RegoEngine {
       await this.#assertHasDecision(policy, signal);
     return {
       ...readVerdict(outcomes, input),
+      ...describeDecision(parseRegoRules(policy.text)),
       revision: this.getRevision(policy),
     };
   }
@@ -122,7 +133,9 @@ export class RegoEngine {
     policy: PolicyText,
     gates: readonly Gate[],
     signal: AbortSignal,
-  ): Promise<Array<{ gate: Gate; verdict: PolicyVerdict; rules: TeamRule[] }>> {
+  ): Promise<
+    Array<{ gate: Gate; verdict: PipelineVerdict; rules: TeamRule[] }>
+  > {
     const getOutcomes = await this.#evaluate(
       policy,
       ['decision', 'teamRules'],
@@ -130,12 +143,13 @@ export class RegoEngine {
       signal,
     );
     const written = parseRegoRules(policy.text);
+    const decision = describeDecision(written);
     return gates.map((gate, index) => {
       const outcomes = getOutcomes(index);
       return {
         gate,
         rules: readTitledRules(outcomes, written),
-        verdict: readVerdict(outcomes, gate.input),
+        verdict: { ...readVerdict(outcomes, gate.input), ...decision },
       };
     });
   }

@@ -51,7 +51,7 @@ function registerRequestApproval(services: CoreServices): void {
               .nullish()
               .describe('Background that helps approvers decide'),
             confidence: optional(z, z.number().min(0).max(1)).describe(
-              'How sure you are that the actions you propose are right, from 0 to 1. The approval policy can use it to decide whether a person must review them',
+              'How sure you are that the actions you propose are right, from 0 to 1. Approvers and the approval policy see it. By itself, it approves nothing',
             ),
             actions: z
               .array(
@@ -149,7 +149,7 @@ function registerRequestApproval(services: CoreServices): void {
               'The entity refs of up to 4 groups, such as group:default/security. At least one member of each must approve, unless the policy auto-approves. The groups are added to approvers, unless app-config or the pipeline limits the approvers',
             ),
             mode: optional(z, z.enum(['Manual', 'PolicyThenManual'])).describe(
-              'Who decides on the request. With Manual, the default, people always do. With PolicyThenManual, the approval policy can approve it automatically, and people are asked if it requires a review',
+              'Who decides on the request. With Manual, the default, people always do. With PolicyThenManual, a policy or rule that was written for the pipeline can approve it automatically, and people are asked otherwise',
             ),
             timeout: optional(
               z,

@@ -17,6 +17,7 @@ import {
   type DailyUsage,
 } from './dailyLimits';
 import { toLocalDay } from './days';
+import { discountRequestClaims } from './discountRequestClaims';
 import { measureAction, readStatedCost } from './statedCost';
 import {
   RULE_MATCHES,
@@ -30,6 +31,8 @@ export interface PipelineVerdict extends PolicyVerdict {
   rules?: readonly TeamRule[];
   /** True if the team rules exceeded the time limit. */
   areRulesSkipped?: boolean;
+  /** True if its decision is only the placeholder that team rules need, which approves nothing by itself. */
+  hasOnlyRules?: boolean;
 }
 
 export interface OverruleContext {
@@ -69,13 +72,15 @@ const SPOT_CHECK_REASON = {
 
 /**
  * The only place where a team rule overrules the platform's reasons. Returns the platform's verdict without the
- * overruled reasons, and the actions that are auto-approved as a result. It never overrules a denial.
+ * overruled reasons, and the actions that are auto-approved as a result. It never overrules a denial. A request's own
+ * claims are discounted first, so that a rule with its limits approves it instead.
  */
 export function overruleWithTeamRules(facts: OverruleContext): {
   platform: PolicyVerdict;
   autoApprovals: AutoApproval[];
 } {
-  const { input, platform, pipelineVerdict, isExempt } = facts;
+  const { input, pipelineVerdict, isExempt } = facts;
+  const platform = discountRequestClaims(facts);
   const frame = platform.teamsMayOverrule;
   const rules = pipelineVerdict?.rules ?? [];
   if (pipelineVerdict?.areRulesSkipped && platform.verdict === 'review') {

@@ -21,7 +21,7 @@ import {
   type ActionDescriptors,
 } from '../../actions/actionDescriptors';
 import type { RequestContent } from '../../contract/requestContent';
-import { REQUEST_STEP_NAME } from '../../run/requestKey';
+import { getRequestKey, REQUEST_STEP_NAME } from '../../run/requestKey';
 import type { ObservedWorkload } from '../observed';
 import { collectOutputs } from '../../run/readWorkflow';
 import { type Run } from '../../run/Run';
@@ -105,6 +105,7 @@ export function buildInputWithoutEvidence(
 ): PolicyInput {
   const { metadata } = observed.workload;
   const { spec, lineage } = observed;
+  const { name, uid: workloadUid } = metadata;
   const authors = listAttemptAuthors(observed.workload, lineage);
   return {
     workload: {
@@ -119,6 +120,7 @@ export function buildInputWithoutEvidence(
       name: spec.orchestration.workflowTemplateRef.name,
       approvedBefore: false,
     },
+    ...(getRequestKey({ name, workloadUid, spec }) && { isRequest: true }),
     ...(observed.target && { target: observed.target }),
     gate: { name: gate.name, attempt: gate.attempt, terms: gate.terms },
     steps: {},
