@@ -185,6 +185,7 @@ class Answers {
     const uid = query.get('uid');
     // The recorded answers are those of the only run of a name.
     query.delete('uid');
+    query.delete('masked');
     if (path === '/clusters' && clusters) return { items: clusters };
     if (path === '/pipelines' || path === '/environments') {
       const all =

@@ -607,12 +607,13 @@ export class AgentWorkloadsClient {
     return (await this.#json('get', route, input, options)).items;
   }
 
-  /** Downloads a file that a step stored. */
+  /** Downloads a file that a step stored. It is exact, unless `masked` asks for a text without its secrets. */
   async readArtifact(
     { workload, file, ...rest }: ArtifactRef,
-    options?: RequestOptions,
+    options?: RequestOptions & { masked?: boolean },
   ): Promise<Blob> {
-    const input = { path: { ...workload, ...rest }, query: { file } };
+    const query = { file, masked: options?.masked };
+    const input = { path: { ...workload, ...rest }, query };
     const route =
       '/workloads/{cluster}/{namespace}/{name}/attempts/{attempt}/nodes/{nodeId}/artifacts/{artifact}';
     const response = await this.#send('get', route, input, options);

@@ -39,15 +39,15 @@ export function useArtifactImage(artifact: Artifact) {
   );
 }
 
-/** Loads the text of a stored file. Null if it is too large for a page. */
-export function useArtifactText(artifact: Artifact) {
+/** Loads the text of a stored file, by default with its secrets masked. Null if it is too large for a page. */
+export function useArtifactText(artifact: Artifact, { masked = true } = {}) {
   const { workload, attempt, bytes = 0, sha256 } = artifact;
   const max = artifact.view === 'diff' ? MAX_BOUND_FILE_BYTES : MAX_TEXT_BYTES;
   return useServerQuery(
-    ['text', workload, attempt, getArtifactKey(artifact), sha256],
+    ['text', workload, attempt, getArtifactKey(artifact), sha256, masked],
     async (api, options) => {
       if (bytes > max) return null;
-      const file = await api.readArtifact(artifact, options);
+      const file = await api.readArtifact(artifact, { ...options, masked });
       // The step states the size, so it may be wrong.
       if (file.size > max) return null;
       const content = new Uint8Array(await file.arrayBuffer());

@@ -61,7 +61,7 @@ export async function signGateRecord(
   const early = listStartedEarlyActions(items).map(({ action }) => action.id);
   if (!resolution && hasQueuedApprovedActions(own))
     throw new ConflictError(
-      `Can't sign the record of the gate ${gate.name}, because it is marked as cancelled, but its actions were approved`,
+      "Can't sign the record of this gate, because it is marked as cancelled, but its actions were approved",
     );
   const nodes = Object.fromEntries(
     snapshot.view.nodes.map(node => [node.id, node]),
@@ -157,9 +157,7 @@ function getClosedGate(
     );
   const { gate: stored, trusted: gate } = found;
   const refuse = (reason: string) =>
-    new ConflictError(
-      `Can't sign the record of the gate ${stored.name}, because ${reason}`,
-    );
+    new ConflictError(`Can't sign the record of this gate, because ${reason}`);
   if (stored.state === 'Waiting')
     throw refuse('it still waits. Try again when it is decided');
   const { decisions = [], resolution } = gate ?? {};

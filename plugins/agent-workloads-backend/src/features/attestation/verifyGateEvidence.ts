@@ -41,11 +41,11 @@ export async function verifyGateEvidence({
   if (verified) return { proposal, evidence: verified.evidence };
   if (await files.isRequestLost())
     throw new ConflictError(
-      `Can't sign the record of the gate ${gate.name}. ${REQUEST_LOST_MESSAGE}`,
+      `Can't sign the record of this gate. ${REQUEST_LOST_MESSAGE}`,
     );
   if (proposalDigest && !proposal)
     throw new ConflictError(
-      `Can't sign the record of the gate ${gate.name}, because its proposal is no longer available. proposal.json was changed or deleted in the S3 bucket`,
+      "Can't sign the record of this gate, because its proposal is no longer available. proposal.json was changed or deleted in the S3 bucket",
     );
   // The gate may have opened while S3 was unavailable.
   const { pipelineDigest = '' } = gate;
@@ -67,6 +67,6 @@ export async function verifyGateEvidence({
   // This version of the backend may be able to parse the same proposal, or may word the problem differently.
   if (isTruncated || (hasProposal && !proposalDigest)) return { proposal };
   throw new ConflictError(
-    `Can't sign the record of the gate ${gate.name}, because its evidence is not what the approvers saw. Files were changed or deleted in the S3 bucket`,
+    "Can't sign the record of this gate, because its evidence is not what the approvers saw. Files were changed or deleted in the S3 bucket",
   );
 }

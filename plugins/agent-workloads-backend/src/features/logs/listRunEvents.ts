@@ -1,17 +1,19 @@
 import type { RunEvent } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError } from '@backstage/errors';
 import type { AttemptRef } from '../../core/api/artifacts/readArtifacts';
-import { getLogMask } from '../../core/api/masking/getAttemptMask';
+import { getAttemptMask } from '../../core/api/masking/getAttemptMask';
 import {
   CONTENT_PERMISSIONS,
   getDisclosure,
 } from '../../core/api/masking/disclosure';
+import { maskSentence } from '../../core/api/masking/maskValues';
 import { redactEvent } from '../../core/api/masking/redactViews';
 import type { HttpCaller } from '../../core/api/rest/handlers';
 import type { AttemptSnapshot } from '../../core/api/workloads/AttemptReader';
 import { loadAttempt } from '../../core/api/workloads/readWorkloads';
 import { getLastEventTime } from '../../core/domain/argo/pods/KubeEvent';
 import { buildRunEvents } from '../../core/domain/run/buildRunEvents';
+import { maskLoopItems } from '../../core/domain/run/masking/loopItems';
 import { listRunPods } from '../../core/domain/run/stepLog';
 import { describeRemovedCluster } from '../../core/kube/Clusters';
 import { getConnection } from '../../core/kube/namespaces/getConnection';
@@ -43,15 +45,19 @@ export async function listRunEvents(
       (time >= from && time <= to)
     );
   });
-  const mask = await getLogMask(services, attempt);
+  const mask = await getAttemptMask(services, attempt);
   const disclosure = getDisclosure(
     await services.permissions.authorize(credentials, CONTENT_PERMISSIONS),
     attempt.resource,
     attempt.kind?.usesConnection ??
       getConnection(store, ref.namespace) !== undefined,
   );
-  return buildRunEvents(own, { ...view, podNameFormat }, text =>
-    mask.maskText(text),
+  const nodes = view.nodes.map(node => ({
+    ...node,
+    displayName: maskLoopItems(node.displayName, mask),
+  }));
+  return buildRunEvents(own, { ...view, nodes, podNameFormat }, text =>
+    maskSentence(text, mask),
   ).map(event => redactEvent(event, disclosure));
 }
 

@@ -34,7 +34,8 @@ export const EvidenceDiff = (props: {
 }) => {
   const { diff, bound, onState } = props;
   const t = useText();
-  const { data, error } = useArtifactText(diff);
+  // This is the change that gets approved. An agent could hide code from approvers by making it look like a secret.
+  const { data, error } = useArtifactText(diff, { masked: false });
   const canComment = useContext(LineComments) !== undefined;
   const origin = bound?.command ?? bound?.prompt;
   const key = getArtifactKey(diff);

@@ -3,6 +3,7 @@ import { Readable } from 'node:stream';
 import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import {
   ConflictError,
+  InputError,
   NotFoundError,
   ServiceUnavailableError,
 } from '@backstage/errors';
@@ -49,6 +50,8 @@ import { addPackedFiles } from './addPackedFiles';
 import { noteSharedKeys } from './noteSharedKeys';
 import { isArchive, readArchive, type ArchiveContents } from './readArchive';
 import { toArtifactView } from './toArtifactView';
+import { getAttemptMask, withMaskedSteps } from '../masking/getAttemptMask';
+import { maskFile } from './maskFile';
 import { RUN_KINDS } from '../../domain/run/runKind';
 
 /** Files up to this size are checked before the first byte is sent. */
@@ -118,6 +121,15 @@ export async function listArtifacts(
 export async function listAttemptArtifacts(
   context: ReadContext,
   attempt: AttemptSnapshot,
+  query?: ArtifactQuery,
+): Promise<ArtifactView[]> {
+  const views = await describeArtifacts(context, attempt, query);
+  return withMaskedSteps(context, attempt, views);
+}
+
+async function describeArtifacts(
+  context: ReadContext,
+  attempt: AttemptSnapshot,
   { unpack = true, ...only }: ArtifactQuery = {},
 ): Promise<ArtifactView[]> {
   if (!attempt.files) {
@@ -183,9 +195,35 @@ export async function listAttemptArtifacts(
 export async function openArtifact(
   context: ReadContext,
   ref: FileRef,
-  rangeHeader: string | undefined,
+  { range: rangeHeader, masked }: { range?: string; masked?: boolean },
 ): Promise<OpenFile> {
   const attempt = await getReadableAttempt(context, ref);
+  if (!masked) return openExactFile(context, attempt, ref, rangeHeader);
+  // The mask can't recognize a secret that is cut, so it gets the whole file.
+  const mask = await getAttemptMask(context, attempt);
+  const file = await openExactFile(context, attempt, ref, undefined);
+  if (file.length > MAX_BUFFERED_BYTES) {
+    file.body.destroy();
+    throw new InputError(
+      `${file.fileName} is too large to mask. Download it instead`,
+    );
+  }
+  const content = maskFile(await readAll(file.body, file.length), mask);
+  const range = parseRange(rangeHeader, content.length);
+  return {
+    ...file,
+    length: content.length,
+    range,
+    body: toBody(content, range),
+  };
+}
+
+async function openExactFile(
+  context: ReadContext,
+  attempt: AttemptSnapshot,
+  ref: FileRef,
+  rangeHeader: string | undefined,
+): Promise<OpenFile> {
   const store = getStore(context, attempt);
   const { files } = await listStoredFiles(context, store, attempt, ref.nodeId);
   const own = files.filter(({ artifact }) => artifact === ref.artifact);

@@ -8,6 +8,7 @@ import {
   listUpstreamArtifacts,
 } from '../../domain/gate/evidence';
 import { formatNodeTitle } from '../../domain/argo/nodes/formatNodeTitle';
+import { maskLoopItems } from '../../domain/run/masking/loopItems';
 import type { RunArtifact } from '../../domain/run/RunArtifact';
 import { walkUpstream } from '../../domain/argo/nodes/upstreamNodes';
 import { getErrorMessage } from '../../domain/text';
@@ -104,12 +105,18 @@ export async function readGateContext(
   return {
     ...values,
     files: sortNearestFirst([...read.files, ...named], run, nodeId).map(
-      file => ({ ...file, step: mask(getTitle(file.nodeId) ?? file.step) }),
+      file => ({
+        ...file,
+        step: maskLoopItems(getTitle(file.nodeId) ?? file.step, mask),
+      }),
     ),
     previousSteps: [...walkUpstream(run.nodes, [nodeId], hasLog)]
       .filter(hasLog)
       .slice(0, MAX_GATE_STEPS)
-      .map(id => ({ nodeId: id, step: mask(getTitle(id) ?? id) })),
+      .map(id => ({
+        nodeId: id,
+        step: maskLoopItems(getTitle(id) ?? id, mask),
+      })),
     problem: problems.filter(Boolean).join(' ') || undefined,
   };
 }

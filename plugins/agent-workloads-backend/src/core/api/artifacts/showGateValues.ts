@@ -1,6 +1,7 @@
 import type { GateDossier } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Evidence } from '../../domain/gate/evidence';
 import { formatNodeTitle } from '../../domain/argo/nodes/formatNodeTitle';
+import { maskLoopItems } from '../../domain/run/masking/loopItems';
 import {
   listGroupsAround,
   listStepsBefore,
@@ -55,7 +56,7 @@ export function showGateValues(
     ...(groups.length > 0 && {
       groups: groups.map(group => ({
         nodeId: group.nodeId,
-        step: mask(group.name),
+        step: maskLoopItems(group.name, mask),
         parameters: show(group.inputs),
       })),
     }),
@@ -64,9 +65,10 @@ export function showGateValues(
       .slice(0, MAX_GATE_STEPS)
       .map(step => ({
         nodeId: step.id,
-        step: mask(
+        step: maskLoopItems(
           formatNodeTitle(view.workflowName ?? '', step.name) ??
             step.displayName,
+          mask,
         ),
         parameters: [...show(step.outputs), ...show(step.result)],
       })),
@@ -88,7 +90,7 @@ export function showPassedGateInputs(
     .reverse()
     .flatMap(id => {
       const { inputs, groups: around = [] } = showGateValues(attempt, id, mask);
-      const step = mask(getGateTitle(attempt, id));
+      const step = maskLoopItems(getGateTitle(attempt, id), mask);
       return [{ nodeId: id, step, parameters: inputs }, ...around];
     })
     .filter(({ parameters }) => parameters.length > 0);

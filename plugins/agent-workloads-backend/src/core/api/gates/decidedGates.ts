@@ -18,13 +18,18 @@ import type {
   CallContext,
   CoreServices,
 } from '../../wiring/createCoreServices';
+import { hasLoopItem, maskLoopItems } from '../../domain/run/masking/loopItems';
 import { redactName } from '../../domain/run/masking/redactText';
 import { isStartGate } from '../../domain/run/start/startGateId';
+import { ignoreNotFound } from '../../runtime/ignoreNotFound';
+import { createRunMask } from '../masking/createRunMask';
 import { getDisclosure } from '../masking/disclosure';
+import { getGateMasks } from '../masking/getAttemptMask';
+import { maskAnswers } from '../masking/maskGate';
 import type { AllowedWorkloads } from '../permissions/WorkloadPermissions';
 import { applyFilter } from '../../storage/history/filterSql';
 import type { CallerWith } from '../workloads/CallerResolver';
-import { VALUE_PERMISSIONS } from '../workloads/readWorkloads';
+import { loadAttempt, VALUE_PERMISSIONS } from '../workloads/readWorkloads';
 import { toGateResource } from './toGateResource';
 import { searchDecidedGates, withDecidedRuns } from './decidedRuns';
 
@@ -85,6 +90,7 @@ export async function listDecidedGates(
       const cluster = names.get(row.cluster_uid);
       return {
         position: { ...gate, nodeId: row.node_id },
+        isConnected: isConnectedGate(context, cluster, gate),
         item:
           cluster === undefined
             ? undefined
@@ -99,9 +105,12 @@ export async function listDecidedGates(
           caller,
         )
       : () => true;
-    for (const { position, item } of rows) {
+    for (const { position, item, isConnected } of rows) {
       last = position;
-      if (item && matches(item)) items.push(item);
+      if (item && matches(item))
+        items.push(
+          isConnected ? await maskDecidedGate(context, item, caller) : item,
+        );
       if (items.length === PAGE_SIZE) return toPage(last);
     }
     if (rows.length < PAGE_SIZE) return toPage();
@@ -112,7 +121,7 @@ export async function listDecidedGates(
 
 /** Undefined if the caller may not read its workload. */
 function toDecidedGate(
-  { clusters }: CoreServices,
+  services: CoreServices,
   { cluster, pipeline, outcome }: GateEvaluationRow & { cluster: string },
   gate: GateEvaluation,
   caller: CallerWith<'readable' | 'values' | 'logs'>,
@@ -123,11 +132,8 @@ function toDecidedGate(
   const ref = { cluster, namespace, name };
   const resource = toGateResource({ cluster, pipeline }, gate);
   if (!caller.readable.includes(resource)) return undefined;
-  // Older releases didn't mark the gates of a connected namespace.
-  const found = clusters.get(cluster)?.resolve(namespace, []);
-  const isConnected =
-    gate.isConnected ?? (found?.kind === 'connected' || found?.pattern);
-  const disclosure = getDisclosure(caller, resource, Boolean(isConnected));
+  const isConnected = isConnectedGate(services, cluster, gate);
+  const disclosure = getDisclosure(caller, resource, isConnected);
   return {
     ...ref,
     pipeline,
@@ -147,6 +153,40 @@ function toDecidedGate(
     ...(gate.isBypassed && { isBypassed: true }),
     by: gate.by,
     at: gate.at,
+  };
+}
+
+/** Older releases didn't mark the gates of a connected namespace. */
+function isConnectedGate(
+  { clusters }: CoreServices,
+  cluster: string | undefined,
+  { isConnected, input }: GateEvaluation,
+): boolean {
+  if (isConnected !== undefined) return isConnected;
+  const found = clusters
+    .get(cluster ?? '')
+    ?.resolve(input.workload.namespace, []);
+  return Boolean(found?.kind === 'connected' || found?.pattern);
+}
+
+async function maskDecidedGate(
+  context: CallContext,
+  gate: DecidedGate,
+  { readable }: CallerWith<'readable'>,
+): Promise<DecidedGate> {
+  const { cluster, namespace, name, uid, attempt, gateName, answers } = gate;
+  if (!answers && !hasLoopItem(gateName)) return gate;
+  const ref = { cluster, namespace, name, uid, attempt };
+  const run = await loadAttempt(context, ref, readable).catch(ignoreNotFound);
+  // A decision can outlive its run.
+  const byName = createRunMask(context.configSecrets);
+  const { mask, answerMask } = run
+    ? (await getGateMasks(context, run))(gate.nodeId)
+    : { mask: byName, answerMask: byName };
+  return {
+    ...gate,
+    gateName: maskLoopItems(gateName, mask),
+    ...(answers && { answers: maskAnswers(answers, answerMask) }),
   };
 }
 

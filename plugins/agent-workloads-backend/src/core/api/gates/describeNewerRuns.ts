@@ -12,6 +12,7 @@ import { getArchivedKind } from '../../domain/run/runKind';
 import type { RunParameter } from '../../domain/run/runParameters';
 import type { AttemptValues } from '../../domain/workload/attemptValues';
 import { resolveLineage } from '../../domain/workload/lineage';
+import { maskLoopItems } from '../../domain/run/masking/loopItems';
 import type { AttemptRecord } from '../../storage/history/History';
 import { toKnownAttempt } from '../../storage/history/readAttemptHistory';
 import type { ReadContext } from '../artifacts/readArtifacts';
@@ -71,7 +72,10 @@ export async function describeNewerRuns(
         ...(order && { order }),
         ...(atGate &&
           ownGateId !== waiting.gate.nodeId && {
-            gateTitle: ownMask(getGateTitle(waiting.snapshot, ownGateId)),
+            gateTitle: maskLoopItems(
+              getGateTitle(waiting.snapshot, ownGateId),
+              ownMask,
+            ),
           }),
       };
       const attempt = context.attempts.fromRecord(record);

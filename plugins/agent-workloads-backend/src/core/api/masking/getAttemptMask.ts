@@ -1,3 +1,4 @@
+import { hasLoopItem, maskLoopItems } from '../../domain/run/masking/loopItems';
 import { listStepValues } from '../../domain/run/masking/runSecrets';
 import type { RunParameter } from '../../domain/run/runParameters';
 import type { ClusterStore } from '../../kube/ClusterStore';
@@ -6,7 +7,8 @@ import type { CoreServices } from '../../wiring/createCoreServices';
 import type { AttemptSnapshot } from '../workloads/AttemptReader';
 import { createRunLogMask, createRunMask } from './createRunMask';
 import { LogMask } from './LogMask';
-import { createTextMask, type TextMask } from './maskValues';
+import type { GateMasks } from './maskGate';
+import { createTextMask, toAnswerMask, type TextMask } from './maskValues';
 
 type SecretSource = Pick<CoreServices, 'getSecrets' | 'clusters'>;
 
@@ -30,6 +32,36 @@ export async function getLogMask(
   return isConnectedAttempt(services, attempt)
     ? createRunLogMask(secrets, listValues(attempt))
     : new LogMask(secrets);
+}
+
+/** Returns the masks of each gate, by its node ID. */
+export async function getGateMasks(
+  services: SecretSource,
+  attempt: AttemptSnapshot,
+): Promise<(nodeId: string) => GateMasks> {
+  const mask = await getAttemptMask(services, attempt);
+  return nodeId => {
+    const node = attempt.view.nodes.find(({ id }) => id === nodeId);
+    return { mask, answerMask: toAnswerMask(mask, node?.suspend) };
+  };
+}
+
+/** Masks the loop items in the `step` of each entry, like the names in the attempt's graph. */
+export async function withMaskedSteps<T extends { step: string }>(
+  services: SecretSource,
+  attempt: AttemptSnapshot,
+  entries: T[],
+): Promise<T[]> {
+  if (
+    !isConnectedAttempt(services, attempt) ||
+    !entries.some(({ step }) => hasLoopItem(step))
+  )
+    return entries;
+  const mask = await getAttemptMask(services, attempt);
+  return entries.map(entry => ({
+    ...entry,
+    step: maskLoopItems(entry.step, mask),
+  }));
 }
 
 /** For schedules and attempts that haven't started, which have no kind yet. Stays true after disconnecting. */

@@ -3,11 +3,9 @@ import {
   type NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isTruncatedValue } from '../../domain/run/buildStepGraph';
+import { maskLoopItems } from '../../domain/run/masking/loopItems';
 import { trimBeforeCut } from './cutEdges';
 import { LogMask } from './LogMask';
-
-/** Argo names the steps of a loop after their items. */
-const ITEM = /\((\d+):([^()]*)\)/g;
 
 type SuspendDetails = NonNullable<NodeView['suspend']>;
 /** `name` is that of the parameter whose value the text is. */
@@ -37,14 +35,27 @@ export function maskSuspend(
   };
 }
 
+/** Everybody sees the options of a question, so its name doesn't make the chosen one a secret. */
+export function toAnswerMask(
+  mask: TextMask,
+  { questions = [] }: Pick<SuspendDetails, 'questions'> = {},
+): TextMask {
+  return (text, name) =>
+    mask(text, questions.find(({ id }) => id === name)?.enum ? '' : name);
+}
+
+/** Masks a text that may name steps. */
+export function maskSentence(text: string, mask: TextMask): string {
+  return mask(maskLoopItems(text, mask));
+}
+
 export function maskNodeValues(node: NodeView, mask: TextMask): NodeView {
-  const maskAll = (values: NodeView['inputs'], byName = true) =>
+  const maskAll = (values: NodeView['inputs'], using = mask) =>
     values?.map(({ name, value }) => ({
       name,
-      value: value && maskValue(value, byName ? name : '', mask),
+      value: value && maskValue(value, name, using),
     }));
-  const maskItems = (name: string) =>
-    name.replace(ITEM, (_, index, item) => `(${index}:${mask(item)})`);
+  const maskItems = (name: string) => maskLoopItems(name, mask);
   return {
     ...maskMessage(node, mask),
     name: maskItems(node.name),
@@ -52,7 +63,7 @@ export function maskNodeValues(node: NodeView, mask: TextMask): NodeView {
     title: node.title && maskItems(node.title),
     inputs: maskAll(node.inputs),
     // A gate's outputs are the approvers' answers.
-    outputs: maskAll(node.outputs, !node.suspend?.isGate),
+    outputs: maskAll(node.outputs, toAnswerMask(mask, node.suspend)),
     tries: node.tries?.map(each => maskMessage(each, mask)),
     pod: mapImages(node, mask),
     blocked: node.blocked && maskMessage(node.blocked, mask),
@@ -80,7 +91,9 @@ function maskMessage<T extends { message?: string }>(
   item: T,
   mask: TextMask,
 ): T {
-  return item.message ? { ...item, message: mask(item.message) } : item;
+  return item.message
+    ? { ...item, message: maskSentence(item.message, mask) }
+    : item;
 }
 
 function maskValue(value: string, name: string, mask: TextMask): string {

@@ -7,6 +7,7 @@ import {
   openArtifact,
   readRunFiles,
 } from '../artifacts/readArtifacts';
+import { withMaskedSteps } from '../masking/getAttemptMask';
 import type { CoreServices } from '../../wiring/createCoreServices';
 import type { HttpCaller, RouteHelpers } from './handlers';
 import { DownloadLimiter } from './DownloadLimiter';
@@ -61,14 +62,16 @@ export function addArtifactRoutes(
   router.get(
     `${ATTEMPT_PATH}/results`,
     readFiles(async (req, caller) => {
-      const { files } = await readRunFiles(as(caller), parseAttemptParams(req));
+      const { snapshot, files } = await readRunFiles(
+        as(caller),
+        parseAttemptParams(req),
+      );
       const results = await files.readResults();
-      return {
-        items: results.map(({ result, ...location }) => ({
-          ...location,
-          ...result,
-        })),
-      };
+      const items = results.map(({ result, ...location }) => ({
+        ...location,
+        ...result,
+      }));
+      return { items: await withMaskedSteps(services, snapshot, items) };
     }),
   );
 
@@ -76,8 +79,13 @@ export function addArtifactRoutes(
     `${ATTEMPT_PATH}/nodes/:nodeId/artifacts/:artifact`,
     async (req, res) => {
       const { nodeId, artifact } = req.params;
-      const { file, download = false } = getValidatedQuery<{
+      const {
+        file,
+        masked,
+        download = false,
+      } = getValidatedQuery<{
         file?: string;
+        masked?: boolean;
         download?: boolean;
       }>(req);
       const ref = { ...parseAttemptParams(req), nodeId, artifact, file };
@@ -87,7 +95,10 @@ export function addArtifactRoutes(
       };
       const opened = await openAudited([req, res], event, caller => {
         limiter.acquire(caller.credentials, res);
-        return openArtifact(as(caller), ref, req.get('Range'));
+        return openArtifact(as(caller), ref, {
+          range: req.get('Range'),
+          masked,
+        });
       });
       await sendFile(res, opened, { download });
     },

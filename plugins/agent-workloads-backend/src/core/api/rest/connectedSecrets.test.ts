@@ -43,7 +43,13 @@ const toList = (values: Record<string, string>) => ({
 });
 const QUESTION = {
   inputs: toList({ note: `output${MARK}` }),
-  outputs: { parameters: [{ name: 'note', valueFrom: { supplied: {} } }] },
+  outputs: {
+    parameters: [
+      { name: 'note' },
+      { name: 'root-password' },
+      { name: 'api-key', enum: ['primary', 'secondary'] },
+    ].map(output => ({ ...output, valueFrom: { supplied: {} } })),
+  },
 };
 const aDeployment = (password: string, given = {}) =>
   aTemplate({
@@ -100,7 +106,10 @@ async function settle(): Promise<void> {
     await reconcile(api.ports, KEY, new AbortController().signal);
 }
 
-async function advance(phase: 'Running' | 'Failed'): Promise<void> {
+async function advance(
+  phase: 'Running' | 'Failed',
+  changes: Record<string, Partial<ArgoNode>> = {},
+): Promise<void> {
   const workflow = api.store.workflows.list()[0] as Workflow;
   const { name } = workflow.metadata;
   const startedAt = '2026-11-23T12:10:00Z';
@@ -114,6 +123,7 @@ async function advance(phase: 'Running' | 'Failed'): Promise<void> {
     phase,
     startedAt,
     ...fields,
+    ...changes[id],
   });
   const nodes = {
     [name]: node(name, {
@@ -200,17 +210,22 @@ async function findLeaks(text = MARK): Promise<string[]> {
   );
 }
 
-beforeEach(async () => {
-  api = await startApi({ signer: new Signer(generatePrivateKey()) });
-  api.store.environments.receive(anEnvironment(), true);
+function connect(requiredApprovals: number): void {
   api.store.connections.set(
     'demo',
     aConnectedNamespace({
       approvers: ['group:default/risk'],
+      requiredApprovals,
       templates: [{ name: '*', parameters: ['*'] }],
       artifacts: { bucket: 'team', prefix: '' },
     }),
   );
+}
+
+beforeEach(async () => {
+  api = await startApi({ signer: new Signer(generatePrivateKey()) });
+  api.store.environments.receive(anEnvironment(), true);
+  connect(2);
   api.store.put(template);
   api.artifactStore.put(
     'team',
@@ -279,6 +294,92 @@ async function deny(name: string): Promise<void> {
   api.decisions[`agentworkload.${name}`] = { result: AuthorizeResult.DENY };
   await api.forget();
 }
+
+describe('for a reader who may not repeat the run', () => {
+  const GATE = `${RUN}/attempts/1/gates/approve`;
+  beforeEach(() => deny('rerun').then(() => deny('schedule')));
+
+  it('masks the items of a loop wherever a step or a gate is named', async () => {
+    const item = `(0:auth-token:item${MARK},tenant:a,password:last${MARK})`;
+    const toLooped = (id: string) => ({
+      name: `${api.store.workflows.list()[0]?.metadata.name}.${id}${item}`,
+      displayName: id + item,
+    });
+    const loop = { create: toLooped('create'), approve: toLooped('approve') };
+    await advance('Running', loop);
+    expect(await findLeaks()).toEqual([]);
+    const shown = '(0:auth-token:***,tenant:a,password:***)';
+    expect(
+      (await call('get', `${RUN}/attempts/1/artifacts`)).body.items,
+    ).toMatchObject([{ step: `create${shown}` }]);
+    expect((await call('get', '/workloads')).body.items).toMatchObject([
+      { gates: [{ name: `approve${shown}` }] },
+    ]);
+
+    await advance('Failed', loop);
+    expect(await findLeaks()).toEqual([`${GATE}/attestation`]);
+  }, 60_000);
+
+  it('masks answers, and lets a second approver confirm the masked ones', async () => {
+    await advance('Running');
+    const answers = {
+      note: `Use given${MARK}`,
+      'root-password': `correct horse ${MARK}`,
+      'api-key': 'primary',
+    };
+    const shown = { ...answers, note: 'Use ***', 'root-password': '***' };
+    const approve = async (user: string, given: object) => {
+      const { evidenceDigest } = (await call('get', GATE)).body.gate;
+      const { text } = await call('post', `${RUN}/gates/approve/decisions`, {
+        decision: 'approve',
+        evidenceDigest,
+        selection: { answers: given },
+      })
+        .set('Authorization', mockCredentials.user.header(user))
+        .set('Idempotency-Key', user)
+        .expect(201);
+      await settle();
+      return text;
+    };
+    await approve('user:default/grace', answers);
+    expect(await findLeaks()).toEqual([]);
+    expect((await call('get', GATE)).body.gate.decisions).toMatchObject([
+      { selection: { answers: shown } },
+    ]);
+
+    expect(await approve('user:default/linus', shown)).not.toContain(MARK);
+    const nodes = api.store.workflows.list()[0]?.status?.nodes;
+    expect(nodes?.approve?.outputs).toMatchObject(toList(answers));
+    expect(await findLeaks()).toEqual([`${GATE}/attestation`]);
+    expect((await call('get', '/gates/decided')).body.items).toMatchObject([
+      { answers: shown },
+    ]);
+  }, 60_000);
+});
+
+it.each(['utf8', 'utf16le'] as const)(
+  'masks a text in %s for the pages, and keeps its download exact',
+  async encoding => {
+    const bom = encoding === 'utf8' ? '' : '\ufeff';
+    const stored = Buffer.from(
+      `${bom}${PRINTED}\ntoken: file${MARK}`,
+      encoding,
+    );
+    api.artifactStore.put('team', 'kubeconfig', stored);
+    await advance('Running');
+    const file = `${RUN}/attempts/1/nodes/create/artifacts/kubeconfig`;
+    const read = async (query: string, range?: string): Promise<Buffer> => {
+      const reading = call('get', file + query).responseType('blob');
+      return (await (range ? reading.set('Range', range) : reading)).body;
+    };
+    expect(String(await read('?masked=true'))).toBe(
+      'Tried ***, *** and ***\ntoken: ***',
+    );
+    expect(String(await read('?masked=true', 'bytes=6-12'))).toBe('***, **');
+    expect(await read('')).toEqual(stored);
+    expect(await read('?download=true')).toEqual(stored);
+  },
+);
 
 function editStoredSpec(values: Record<string, string>): void {
   const [workload] = api.store.workloads.list();

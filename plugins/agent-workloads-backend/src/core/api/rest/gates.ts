@@ -3,6 +3,7 @@ import type { Router } from 'express';
 import { toDecisionView } from '../workloads/toGateView';
 import { continueActions } from '../gates/continueActions';
 import { decideGate } from '../gates/decideGate';
+import { keepMaskedAnswers } from '../gates/keepMaskedAnswers';
 import { listGatePreviews } from '../gates/listGatePreviews';
 import { readGateDossier } from '../gates/readGateDossier';
 import type { ApproverCredentials } from '../../execution/ApproverCredentials';
@@ -55,7 +56,12 @@ export function addGateRoutes(
         severityLevel: 'high',
         meta: { decision: body.decision },
         act: async caller => {
-          const request = { ...body, idempotencyKey };
+          const selection = await keepMaskedAnswers(
+            as(caller),
+            gate,
+            body.selection,
+          );
+          const request = { ...body, selection, idempotencyKey };
           const decision = await decideGate(as(caller), gate, request);
           // The decision is already recorded. Without the mark, a rule's form counts it as given
           // from the list.
@@ -63,7 +69,11 @@ export function addGateRoutes(
             await services.gateEvaluations
               .markApprovedInUi(decision)
               .catch(() => {});
-          return toDecisionView(decision);
+          const view = toDecisionView(decision);
+          // The response must not reveal the answers that were put back.
+          return selection === body.selection
+            ? view
+            : { ...view, selection: body.selection };
         },
         resultMeta: ({ id, by }) => ({ decisionId: id, by }),
         status: 201,

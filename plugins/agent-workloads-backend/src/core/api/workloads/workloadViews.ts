@@ -9,6 +9,8 @@ import {
 import { getCurrentDeadline } from '../../domain/gate/deadlines';
 import { isDoneBefore } from '../../domain/gate/doneBefore';
 import { listPendingApprovers } from '../../domain/gate/evaluateGate';
+import { listSecretValues } from '../../domain/run/masking/listSecretValues';
+import { hasLoopItem } from '../../domain/run/masking/loopItems';
 import { isStartGate } from '../../domain/run/start/startGateId';
 import { toKubeTimestamp } from '../../domain/time';
 import { findBlockedMessage } from '../../domain/workload/blockedStep';
@@ -21,6 +23,8 @@ import {
   redactMessage,
   type ContentAccess,
 } from '../masking/disclosure';
+import { createRunMask } from '../masking/createRunMask';
+import { maskGateName } from '../masking/maskGate';
 import { redactGate, redactGateName } from '../masking/redactViews';
 import type { Disclosure } from '../../domain/run/masking/redactText';
 import { toResourceView } from '../permissions/resource';
@@ -110,10 +114,21 @@ export function toWorkloadSummary(
     startedAt: status.startedAt,
     finishedAt: status.finishedAt,
     gates: summarizeWaitingGates(snapshot, context).map(gate =>
-      redactGateName(gate, disclosure),
+      redactGateName(maskWaitingGate(gate, snapshot), disclosure),
     ),
     archived: snapshot.archived,
   });
+}
+
+/** Lists can't afford a run's graph, so this takes the secrets from the cached Workflow. */
+function maskWaitingGate<T extends { name: string; title?: string }>(
+  gate: T,
+  { kind, workflow }: WorkloadSnapshot,
+): T {
+  if (!kind.usesConnection || !hasLoopItem(gate.title ?? gate.name))
+    return gate;
+  const values = workflow ? listSecretValues(workflow) : [];
+  return maskGateName(gate, createRunMask([], values));
 }
 
 function disclose(

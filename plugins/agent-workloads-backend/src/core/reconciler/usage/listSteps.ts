@@ -1,3 +1,4 @@
+import { redactName } from '../../domain/run/masking/redactText';
 import { toLocalDay } from '../../domain/rules/days';
 import type { ObservedWorkload } from '../../domain/workload/observed';
 import { withoutAmounts } from './parseUsage';
@@ -31,7 +32,10 @@ export function listSteps(
   );
   const lastWriters = new Map(pods.map(({ key, node }) => [key, node.id]));
   return pods.map(({ node, key, isForeign }): StepRecord => {
-    const step = node.displayName.replace(/\(\d+\)$/, '');
+    // Every reader of a run sees the problems that name this step.
+    const step = redactName(node.displayName.replace(/\(\d+\)$/, ''), {
+      values: !run?.kind.usesConnection,
+    });
     const hasFailed = node.phase !== 'Succeeded';
     const record: StepRecord = {
       workloadUid,

@@ -3,6 +3,7 @@ import type { Workflow } from '../../argo/types';
 import { readNodes } from '../../argo/nodes/nodes';
 import { listRunParameters, type RunParameter } from '../runParameters';
 import { listValidParameters, toText } from '../../argo/nodes/valueSources';
+import { listItemFields } from './loopItems';
 
 /** Lists ask again and again, and a run can have thousands of nodes. Cached objects are immutable. */
 const known = new WeakMap<Workflow, RunParameter[]>();
@@ -17,10 +18,10 @@ export function listSecretValues(workflow: Workflow): RunParameter[] {
     workflow.spec.arguments?.parameters,
     listRunParameters(workflow),
     workflow.status?.outputs?.parameters,
-    ...nodes.flatMap(({ type, inputs, outputs }) => [
+    ...nodes.flatMap(({ displayName, inputs, outputs }) => [
       inputs?.parameters,
-      // A gate's outputs are the approvers' answers.
-      type === 'Suspend' ? [] : outputs?.parameters,
+      outputs?.parameters,
+      listItemFields(displayName),
     ]),
   ]
     .flatMap(list => listValidParameters<RunParameter>(list))

@@ -1,11 +1,11 @@
+import { ITEM } from './loopItems';
+
 /** What somebody may see of a run, or of a schedule. */
 export interface Disclosure {
   values: boolean;
   logs: boolean;
 }
 
-/** Argo names the steps of a loop after their items. A name that was cut lacks the parenthesis. */
-const ITEM = /\((\d+):[^()]*\)?/g;
 /** Our messages put a colon before whatever they quote. Argo's own also use quotation marks, and name locks. */
 const QUOTED_VALUE =
   /: |(?:^| )(?=['"])| (?=\S+\/(?:Mutex|ConfigMap|Database)\/)/;
@@ -17,7 +17,10 @@ const QUOTED_LOG =
 const FAILED_ITEMS = /^[-\w]+(?: \/ [-\w]+)*: \d+ of \d+ failed(?=\. |$)/;
 
 /** Hides the items of loops in the name of a step or gate. */
-export function redactName(name: string, { values }: Disclosure): string {
+export function redactName(
+  name: string,
+  { values }: Pick<Disclosure, 'values'>,
+): string {
   return values ? name : name.replace(ITEM, '($1:***)');
 }
 
