@@ -131,7 +131,7 @@ beforeAll(async () => {
         approvers: ['group:default/approvers'],
         unknownRequester: 'allow',
         templates: [{ name: 'replacing', launchers: LAUNCHERS }],
-        artifacts: { bucket: team.name },
+        artifacts: { bucket: team.name, prefix: '' },
       },
     ],
   });

@@ -180,7 +180,7 @@ beforeAll(async () => {
         approvers: ['group:default/approvers'],
         unknownRequester: 'allow',
         templates: [{ name: 'locked', launchers: LAUNCHERS }],
-        artifacts: { bucket: team.name },
+        artifacts: { bucket: team.name, prefix: '' },
         approvalRules: [
           {
             name: 'by-value',

@@ -191,7 +191,7 @@ beforeAll(async () => {
             .map(name => ({ name })),
         ].map(template => ({ ...template, launchers: LAUNCHERS })),
         timedGates: ['timed/approve', 'canary/approve'],
-        artifacts: { bucket: team.name },
+        artifacts: { bucket: team.name, prefix: '' },
       },
     ],
   });

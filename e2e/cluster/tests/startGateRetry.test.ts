@@ -146,7 +146,7 @@ beforeAll(async () => {
         unknownRequester: 'allow',
         showAllRuns: true,
         templates: [{ name: '*', parameters: ['env'], launchers: LAUNCHERS }],
-        artifacts: { bucket: team.name },
+        artifacts: { bucket: team.name, prefix: '' },
         approvalRules: [
           {
             name: 'production',

@@ -82,7 +82,7 @@ export function createTestBackend(
       evaluate: async () => ({ verdict: 'review', reasons: [] }),
     },
   } = options;
-  const configuredStores = new ArtifactStores(config);
+  const configuredStores = new ArtifactStores(config, [store]);
   const backend = createBackend({
     db,
     backstage: { ...createBackstageStubs(), ...options.backstage },

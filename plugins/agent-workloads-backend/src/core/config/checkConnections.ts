@@ -1,6 +1,9 @@
 import type { z } from 'zod';
 import { matchesPattern } from '../domain/matchesPattern';
-import { OWNER_PLACEHOLDER } from '../domain/pipeline/connected/patterns';
+import {
+  NAMESPACE_PLACEHOLDER,
+  OWNER_PLACEHOLDER,
+} from '../domain/pipeline/connected/patterns';
 import type { ApprovalFloor } from '../domain/pipeline/floor';
 import type { ConnectionEntry } from './connectionConfig';
 import {
@@ -34,6 +37,7 @@ export function checkConnections(
       report('namespace', 'is connected twice. Merge the two entries');
     seen.add(`${cluster}/${namespace}`);
     report('approvalRules', checkRuleApprovers(entry, section));
+    report('artifacts', checkPrefix(entry));
     if (isPattern(entry)) report('namespace', checkPattern(namespace, section));
     else if (entry.label)
       report('label', 'applies only to a pattern, such as jobs-*. Remove it');
@@ -61,6 +65,15 @@ function checkRuleApprovers(
     excluded &&
     `names ${excluded}, whom the approval floor excludes. Add them to agentWorkloads.approvalFloor.approvers`
   );
+}
+
+function checkPrefix(entry: ConnectionEntry): string | undefined {
+  const isShared =
+    isPattern(entry) &&
+    entry.artifacts?.prefix.includes(NAMESPACE_PLACEHOLDER) === false;
+  return isShared
+    ? `must have ${NAMESPACE_PLACEHOLDER} in its prefix, or the pattern's namespaces could show each other's files. Put the namespace into Argo's keyFormat too`
+    : undefined;
 }
 
 function checkPattern(pattern: string, section: Section): string | undefined {

@@ -29,6 +29,15 @@ it('allows no template, parameter or neighboring folder that is not listed', () 
   ]);
 });
 
+it.each([
+  [undefined, 'team/'],
+  ['', ''],
+  ['prod/{namespace}', 'prod/team/'],
+])('reads the prefix %j as %j', (prefix, expected) => {
+  const [connection] = read([{ artifacts: { bucket: 'argo', prefix } }]);
+  expect(connection?.artifacts?.prefix).toBe(expected);
+});
+
 it('gives a read-only connection all runs and no approvers', () => {
   const entries = [
     { readOnly: true },

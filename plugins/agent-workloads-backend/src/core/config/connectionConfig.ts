@@ -8,7 +8,10 @@ import {
   text,
 } from './configValues';
 import { isUserOrGroup } from '../domain/pipeline/connected/launchers';
-import { OWNER_PLACEHOLDER } from '../domain/pipeline/connected/patterns';
+import {
+  NAMESPACE_PLACEHOLDER,
+  OWNER_PLACEHOLDER,
+} from '../domain/pipeline/connected/patterns';
 import { isRecord } from '../domain/isRecord';
 
 const ENTITY_REF = /^(user|group):[a-zA-Z0-9][-\w.]*\/[a-zA-Z0-9][-\w.]*$/;
@@ -185,7 +188,8 @@ const entrySchema = strict({
     prefix: z
       .string()
       .transform(prefix => `${prefix.replace(/\/+$/, '')}/`.replace(/^\/+/, ''))
-      .default(''),
+      // Namespaces that the backend doesn't know may use the bucket too, so only the config can say that none does.
+      .prefault(NAMESPACE_PLACEHOLDER),
     endpoint: httpUrl.optional(),
   }).optional(),
   instanceID: text.optional(),

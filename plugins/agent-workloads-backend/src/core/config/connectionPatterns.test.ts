@@ -113,6 +113,11 @@ it('puts the owner and the name only where the entry refers to them', () => {
   });
 });
 
+it('limits each namespace to its own folder of the bucket', () => {
+  const { artifacts } = connect({ artifacts: { bucket: 'argo' } }, {}) ?? {};
+  expect(artifacts?.prefix).toBe('jobs-a/');
+});
+
 const aRule = (...approvers: string[]) => ({
   approvalRules: [{ name: 'rule', match: { step: '*' }, approvers }],
 });
@@ -128,6 +133,9 @@ it.each([
   [{ namespace: 'kube-*' }, {}, 'matches only namespaces of Kubernetes'],
   [{ namespace: 'Jobs-*' }, {}, 'or a pattern such as jobs-*'],
   [{ namespace: 'jobs', label: 'team' }, {}, 'applies only to a pattern'],
+  [{ artifacts: { bucket: 'a', prefix: '' } }, {}, 'must have {namespace}'],
+  [{ artifacts: { bucket: 'a', prefix: 'jobs' } }, {}, 'must have {namespace}'],
+  [{ artifacts: { bucket: 'a', prefix: 7 } }, {}, 'must be of the type string'],
   [{ label: 'a=b,c=d' }, {}, 'must be one label'],
   [
     aRule('{owner}', 'group:default/release'),

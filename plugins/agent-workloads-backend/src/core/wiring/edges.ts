@@ -90,7 +90,10 @@ export function openEdges(
     const provisioner = connectProvisioner(cluster, { ...client, clock });
     return { ...client, provisioner };
   });
-  const artifactStores = new ArtifactStores(config);
+  const artifactStores = new ArtifactStores(
+    config,
+    clusterClients.map(({ store }) => store),
+  );
   const { settings } = config.policy;
   return {
     clusterClients,

@@ -3,7 +3,6 @@ import type { Connection } from '../../core/domain/pipeline/connected/Connection
 import {
   type ConnectionPattern,
   formatLabel,
-  NAMESPACE_PLACEHOLDER,
 } from '../../core/domain/pipeline/connected/patterns';
 import { getErrorMessage } from '../../core/domain/text';
 import type { ApiServerFetch } from '../../core/kube/ApiServerFetch';
@@ -109,7 +108,6 @@ async function checkPattern(
   return [
     summary,
     ...(count > MAX_NAMESPACES ? [unchecked] : []),
-    ...checkPrefix(pattern),
     ...checkPatternLeftovers(store, connected),
     ...mergeFindings(name, findings.flat()),
   ];
@@ -162,16 +160,4 @@ function mergeFindings(pattern: string, findings: Finding[]): SetupLine[] {
         : namespaces.join(', ');
     return { ...line, what: `${where}: ${line.what}` };
   });
-}
-
-function checkPrefix({ namespace, artifacts }: ConnectionPattern): SetupLine[] {
-  if (!artifacts || artifacts.prefix.includes(NAMESPACE_PLACEHOLDER)) return [];
-  return [
-    {
-      what: `${namespace}: The namespaces share one artifact prefix`,
-      healthy: true,
-      warning: true,
-      reason: `A Workflow in one of them can name another's file, which Backstage then shows. Put ${NAMESPACE_PLACEHOLDER} into artifacts.prefix, and the namespace into Argo's keyFormat`,
-    },
-  ];
 }

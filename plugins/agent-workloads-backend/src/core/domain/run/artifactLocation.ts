@@ -117,7 +117,7 @@ export function findConnectionProblem(
   return describeKeyProblem(
     location,
     allowed.prefix,
-    "To show such files from now on, an administrator can remove the connection's artifacts.prefix, or start Argo's keyFormat with it",
+    "To show such files from now on, an administrator can start Argo's keyFormat with that prefix. If no other namespace uses the bucket, they can instead set the connection's artifacts.prefix to ''",
   );
 }
 

@@ -59,6 +59,7 @@ function setUp(endpoint = 'http://minio:9000', useProxy?: boolean) {
       environmentEndpoint: `${s3.url}/{service}.{namespace}`,
       useProxy,
     }),
+    [cluster],
   );
   const read = () =>
     stores.forNamespace(cluster, 'team-a')?.read(LOCATION, { signal });
@@ -86,6 +87,7 @@ it.each([undefined, 'https://s3.eu-west-1.amazonaws.com'])(
     const cluster = new InMemoryClusterStore({ namespaces: [] });
     const stores = new ArtifactStores(
       aStoresConfig({ s3: { endpoint: own, region: 'eu-west-1' } }),
+      [cluster],
     );
     const storeIn = (namespace: string, region: string) => {
       const endpoint = 'https://s3.amazonaws.com';
@@ -105,7 +107,7 @@ it.each([undefined, 'https://s3.eu-west-1.amazonaws.com'])(
 
 it('says what to set if the portal does not know their address', async () => {
   const { cluster } = setUp();
-  const stores = new ArtifactStores(aStoresConfig({}));
+  const stores = new ArtifactStores(aStoresConfig({}), [cluster]);
   await expect(
     stores.forNamespace(cluster, 'team-a')?.read(LOCATION, { signal }),
   ).rejects.toThrow('Set agentWorkloads.artifacts.environmentEndpoint');
@@ -175,6 +177,7 @@ it("reads a bucket of Cloud Storage from its own store, without the SDK's x-id",
         },
       ],
     }),
+    [cluster],
   );
   const readIn = (namespace: string) => {
     const artifacts = { bucket: 'team-a', prefix: '', endpoint };
@@ -192,4 +195,94 @@ it("reads a bucket of Cloud Storage from its own store, without the SDK's x-id",
     stores.close();
     google.close();
   }
+});
+
+describe('a connection to the bucket argo', () => {
+  const OTHER_SERVER = 'https://s3.other.example';
+  let main: InMemoryClusterStore;
+  let second: InMemoryClusterStore;
+  let stores: ArtifactStores;
+  beforeEach(() => {
+    main = new InMemoryClusterStore({ name: 'main' });
+    second = new InMemoryClusterStore({ name: 'second' });
+    const keys = { accessKeyId: 'shared', secretAccessKey: 'x' };
+    stores = new ArtifactStores(
+      aStoresConfig({
+        s3: { endpoint: s3.url, ...keys },
+        stores: [
+          { endpoint: OTHER_SERVER, namespaces: ['*'], ...keys },
+          { endpoint: s3.url, namespaces: ['own-key'], ...keys },
+        ],
+        environmentEndpoint: 'http://{service}.{namespace}.svc:9000',
+      }),
+      [main, second],
+    );
+  });
+  afterEach(() => stores.close());
+
+  const connect = (
+    cluster: InMemoryClusterStore,
+    namespace: string,
+    prefix: string,
+    other: { bucket?: string; endpoint?: string } = {},
+  ) =>
+    cluster.connections.set(
+      namespace,
+      aConnectedNamespace({
+        cluster: cluster.name,
+        namespace,
+        artifacts: { bucket: 'argo', prefix, ...other },
+      }),
+    );
+  const addEnvironment = (endpoint: string) =>
+    second.put(anEnvironment('env', { bucket: 'argo', s3_endpoint: endpoint }));
+
+  it.each<[string, string, () => void]>([
+    ['another connection', '', () => connect(main, 'b', 'b/')],
+    ['a folder in its own', 'a/', () => connect(main, 'b', 'a/b/')],
+    ['its namesake in another cluster', 'a/', () => connect(second, 'a', 'a/')],
+    [
+      'a connection with other credentials',
+      '',
+      () => connect(main, 'own-key', 'b/', { endpoint: s3.url }),
+    ],
+    ['an environment', '', () => addEnvironment(s3.url)],
+    ['the runs of an environment', 'runs/', () => addEnvironment(s3.url)],
+  ])('reads nothing once it includes %s', async (_, prefix, addOther) => {
+    connect(main, 'a', prefix);
+    const store = stores.forNamespace(main, 'a');
+    addOther();
+    const location = { bucket: 'argo', key: `${prefix}main.log` };
+    const reason = 'an artifacts.prefix of its own, such as main/a';
+    await expect(store?.read(location, { signal })).rejects.toThrow(reason);
+    await expect(store?.list(location, { signal, limit: 1 })).rejects.toThrow(
+      reason,
+    );
+    expect(requests).toEqual([]);
+  });
+
+  it.each<[string, string, () => void]>([
+    ['a longer name', 'a/', () => connect(main, 'ab', 'ab/')],
+    ['a connection that is too wide', 'a/', () => connect(main, 'b', '')],
+    ['an environment', 'a/', () => addEnvironment(s3.url)],
+    ['another bucket', '', () => connect(main, 'b', '', { bucket: 'b' })],
+    [
+      'a bucket of that name on another server',
+      '',
+      () => connect(second, 'a', '', { endpoint: OTHER_SERVER }),
+    ],
+    [
+      'an environment with its own server',
+      '',
+      () => addEnvironment('http://minio:9000'),
+    ],
+  ])('reads its files beside %s', async (_, prefix, addOther) => {
+    connect(main, 'a', prefix);
+    addOther();
+    const key = `${prefix}main.log`;
+    await stores
+      .forNamespace(main, 'a')
+      ?.read({ bucket: 'argo', key }, { signal });
+    expect(requests).toEqual([`shared /argo/${key}`]);
+  });
 });

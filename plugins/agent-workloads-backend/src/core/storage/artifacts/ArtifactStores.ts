@@ -8,6 +8,7 @@ import { OBJECT_STORE_SECRET } from '../../kube/parseObjectStoreSecret';
 import { findEnvironment } from '../../kube/templates';
 import { hasErrorName } from '../../runtime/hasErrorName';
 import { findAwsRegion } from './awsEndpoint';
+import { findSharedFolder } from './findSharedFolder';
 import { S3ArtifactStore } from './S3ArtifactStore';
 import {
   selectConnectedStore,
@@ -23,11 +24,13 @@ const MAX_CLIENTS = 100;
 /** Opens the S3 store of each environment: the shared one, a listed one, or the one installed with it. */
 export class ArtifactStores {
   readonly #config: StoresConfig;
+  readonly #clusters: readonly ClusterStore[];
   readonly #configuredStores = new Map<S3Config, S3ArtifactStore>();
   readonly #environmentStores = new Map<string, S3ArtifactStore>();
 
-  constructor(config: StoresConfig) {
+  constructor(config: StoresConfig, clusters: readonly ClusterStore[]) {
     this.#config = config;
+    this.#clusters = clusters;
   }
 
   /** Undefined if none is configured. */
@@ -35,7 +38,7 @@ export class ArtifactStores {
     cluster: ClusterStore,
     namespace: string,
   ): ArtifactStore | undefined {
-    const { selection, region } = this.#select(cluster, namespace);
+    const { selection, region, connection } = this.#select(cluster, namespace);
     if (selection.kind === 'none') return undefined;
     if (selection.kind === 'unreadable')
       return createUnreadableStore(selection.warning);
@@ -48,7 +51,12 @@ export class ArtifactStores {
       );
     const { s3, configKey, warning } = selection;
     const store = this.#openConfigured(s3, configKey).inRegion(region);
-    return warning ? explainRefusals(store, warning) : store;
+    const explained = warning ? explainRefusals(store, warning) : store;
+    return connection
+      ? refuseOnProblem(explained, () =>
+          findSharedFolder(this.#config, connection, this.#clusters),
+        )
+      : explained;
   }
 
   /** The secrets of an environment's own S3 store. Those of other stores are in the config. */
@@ -83,6 +91,7 @@ export class ArtifactStores {
     const connection = getConnection(cluster, namespace);
     if (connection)
       return {
+        connection,
         selection: selectConnectedStore(this.#config, connection),
         region: findAwsRegion(connection.artifacts?.endpoint),
       };
@@ -149,6 +158,21 @@ export function createUnreadableStore(reason: string): ArtifactStore {
     throw new ServiceUnavailableError(reason);
   };
   return { read: refuse, list: refuse };
+}
+
+/** Asks at each read, because every reconcile opens a store, and few read from it. */
+function refuseOnProblem(
+  store: ArtifactStore,
+  findProblem: () => string | undefined,
+): ArtifactStore {
+  const select = () => {
+    const problem = findProblem();
+    return problem ? createUnreadableStore(problem) : store;
+  };
+  return {
+    read: (location, options) => select().read(location, options),
+    list: (location, options) => select().list(location, options),
+  };
 }
 
 /** If this may be the wrong store, that is the likeliest cause of a missing bucket or permission. */

@@ -23,7 +23,7 @@ interface EnvironmentStorage {
   isConnected?: boolean;
 }
 
-type StoreSelection =
+export type StoreSelection =
   | { kind: 'configured'; s3: S3Config; configKey: string; warning?: string }
   | { kind: 'installed'; endpoint: string; warning?: undefined }
   | { kind: 'unreadable'; warning: string }
@@ -90,6 +90,16 @@ export function findStoreWarning(
   environment: EnvironmentStorage,
 ): string | undefined {
   return selectStore(config, environment).warning;
+}
+
+/** Whether both read from the same S3 server, if with different credentials. */
+export function isSameStore(s3: S3Config, other: StoreSelection): boolean {
+  if (other.kind === 'installed') return isServedAt(s3, other.endpoint);
+  if (other.kind !== 'configured') return false;
+  return isServedAt(
+    s3,
+    other.s3.endpoint ?? resolveAwsEndpoint(other.s3.region),
+  );
 }
 
 function selectInstalledStore(
