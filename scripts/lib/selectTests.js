@@ -124,9 +124,7 @@ const SUITES = [
   ]),
   jest(BACKEND, [
     ...[COMMON, NODE, DEV_CLUSTER, `${FRONTEND}dev/`, ...MANIFESTS],
-    ...['audit-decisions', 'write-a-pipeline', 'write-a-policy'].map(
-      guide => `docs/how-to/${guide}.md`,
-    ),
+    'docs/how-to/',
   ]),
   jest(COMMON, MANIFESTS),
   jest(FRONTEND, [COMMON]),

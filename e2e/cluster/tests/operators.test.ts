@@ -148,7 +148,7 @@ beforeAll(async () => {
     connectedNamespaces: [
       {
         ...connection,
-        ...parse(operators),
+        ...parse(operators).agentWorkloads.connectedNamespaces[0],
         namespace: team.name,
         templates: [],
         approvers: ['platform', 'market-research', 'approvers'].map(

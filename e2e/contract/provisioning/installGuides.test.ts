@@ -33,10 +33,8 @@ describe('the guide for managed clusters', () => {
     'yaml',
   )
     .map(code => parse(code))
-    .flatMap(
-      block => block.agentWorkloads?.provisioning?.sharedServices ?? block,
-    )
-    .flatMap(block => block.values ?? []);
+    .flatMap(block => block.agentWorkloads?.provisioning?.sharedServices ?? [])
+    .map(({ values }) => values);
   const renderPolicies = (values: object) =>
     JSON.stringify(
       objectsOf(renderEnvironment({ ...ENVIRONMENT, ...values })).filter(
