@@ -64,10 +64,13 @@ backend:
 
 auth:
   environment: development
-  # MCP clients sign in with OAuth: docs/how-to/connect-an-ai-tool.md. Keep agentWorkloads.approvals.requiredClaim with it.
+  # MCP clients sign in with OAuth: docs/how-to/connect-an-ai-tool.md.
   clientIdMetadataDocuments: { enabled: true }
-  # For clients that publish no metadata document, such as scripts. Needs @backstage/plugin-auth-backend before 0.31.
-  experimentalDynamicClientRegistration: { enabled: true }
+  # Clients that publish no metadata document. This one is the script in examples/clients/README.md.
+  staticClients:
+    - clientId: database-bot
+      clientName: Database bot
+      redirectUris: [http://127.0.0.1:8765/callback]
   experimentalRefreshToken: { enabled: true }
   providers:
     # Lets anyone on this machine sign in as one of these users. The backend accepts this provider only if NODE_ENV is
@@ -213,8 +216,6 @@ agentWorkloads:
     cluster: embedded
     namespace: agent-workloads-demo
     maxOpenRequests: 100
-    # The sign-in resolvers in packages/backend add this claim. The tokens of MCP clients lack it, so they can't decide.
-    requiredClaim: interactive
   defaults:
     # The approvers if neither the pipeline nor the workload names any.
     approvers: [group:default/approvers]

@@ -5,10 +5,7 @@ import {
 } from '@modelcontextprotocol/sdk/client/auth.js';
 import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StreamableHTTPClientTransport } from '@modelcontextprotocol/sdk/client/streamableHttp.js';
-import type {
-  OAuthClientInformationMixed,
-  OAuthTokens,
-} from '@modelcontextprotocol/sdk/shared/auth.js';
+import type { OAuthTokens } from '@modelcontextprotocol/sdk/shared/auth.js';
 import { expect, test, type Page } from '@playwright/test';
 import { isWaiting, Person, refOf } from '../Person';
 import { approve, aRequester, ask, endOf, PORTAL } from './asking';
@@ -16,19 +13,17 @@ import { freshName } from './freshName';
 import { signIn, USERS } from './portal';
 
 const serverUrl = `${PORTAL}/api/mcp-actions/v1/gated`;
-/** Playwright answers this request, so nothing has to listen there. */
-const CALLBACK = `${PORTAL}/mcp-client/callback`;
+/** That of the static client in app-config.yaml. Playwright answers the request, so nothing has to listen there. */
+const CALLBACK = 'http://127.0.0.1:8765/callback';
 
 /** Runs the OAuth code flow of the MCP SDK, with consent on this page. */
 async function authorize(page: Page): Promise<OAuthClientProvider> {
-  let client: OAuthClientInformationMixed | undefined;
   let tokens: OAuthTokens | undefined;
   let verifier = '';
   const provider: OAuthClientProvider = {
     redirectUrl: CALLBACK,
     clientMetadata: { client_name: 'Test client', redirect_uris: [CALLBACK] },
-    clientInformation: () => client,
-    saveClientInformation: value => void (client = value),
+    clientInformation: () => ({ client_id: 'database-bot' }),
     tokens: () => tokens,
     saveTokens: value => void (tokens = value),
     codeVerifier: () => verifier,

@@ -44,12 +44,9 @@ backend:
 
 auth:
   environment: production
-  # Lets MCP clients sign in with OAuth: docs/how-to/connect-an-ai-tool.md. Keep agentWorkloads.approvals.requiredClaim
-  # set, or a client could approve requests with its user's token.
+  # Lets MCP clients sign in with OAuth. Only tokens with the claim `interactive` can then decide. This repository's image
+  # adds it at sign-in, and your own must too: docs/how-to/connect-an-ai-tool.md#keep-mcp-clients-from-deciding.
   clientIdMetadataDocuments: { enabled: true }
-  # Lets OAuth clients that publish no metadata document, such as scripts, register themselves. Remove this setting with
-  # @backstage/plugin-auth-backend 0.31 or later, which no longer supports it.
-  experimentalDynamicClientRegistration: { enabled: true }
   experimentalRefreshToken: { enabled: true }
   session:
     secret: ${AGENT_WORKLOADS_SESSION_SECRET}
@@ -121,10 +118,6 @@ agentWorkloads:
     # It needs the pipeline `approvals`: kubectl apply -n NAMESPACE -f examples/approvals/pipeline.yaml
     namespace: ${AGENT_WORKLOADS_APPROVALS_NAMESPACE}
     maxOpenRequests: 100
-    # Only tokens with this claim can approve or reject, which keeps MCP clients from deciding. This repository's image
-    # adds the claim at sign-in. In your own image, the sign-in resolver must add it, or nobody can decide:
-    # docs/how-to/connect-an-ai-tool.md#keep-mcp-clients-from-deciding.
-    requiredClaim: interactive
   policy:
     settings:
       # Teams can write rules that auto-approve what the platform's policy would send to people. This setting limits,
