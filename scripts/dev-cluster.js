@@ -22,7 +22,6 @@ function portalConfig(env) {
       /\$\{(\w+)(?::-([^}]*))?\}/g,
       (_, name, other) => env[name] ?? other,
     )
-    .replace(/^ *#.*\n *requiredClaim:.*\n/m, '') // Another Backstage's sign-in does not add the claim.
     .replace(
       /^( *)approvalFloor:\n/m,
       '$&$1  # Only people decide. Without this line, the policy approves good runs.\n$1  mode: Manual\n',

@@ -1,8 +1,8 @@
 export interface Config {
   /**
    * The settings of the Agent Workloads backend plugin and its scaffolder module. If a value is
-   * invalid or out of range, the backend plugin logs an error and stays disabled, while the rest of
-   * Backstage starts.
+   * invalid or out of range, or a setting is at the wrong level, such as the config's root, the
+   * backend plugin logs an error and stays disabled, while the rest of Backstage starts.
    */
   agentWorkloads?: {
     /**
@@ -360,7 +360,9 @@ export interface Config {
         bucket: string;
         /**
          * The folder in the bucket to which the backend's reads are limited, in which `{namespace}`
-         * stands for the namespace's name. Default: the whole bucket.
+         * stands for the namespace's name. A pattern's prefix must contain it. Set `''` for a bucket
+         * that no other namespace uses. If the folder includes that of another connection or of an
+         * environment, in any cluster, the backend reads nothing from it. Default: `{namespace}`.
          */
         prefix?: string;
         /**
@@ -403,9 +405,10 @@ export interface Config {
        */
       approvers?: string[];
       /**
-       * How long a gate waits for a decision, from 30 to 604800 seconds, in the workloads and
-       * approval requests that the backend creates. A timeout set at launch, or the pipeline's
-       * annotation `agent-workloads.io/gate-seconds`, takes precedence. A value above
+       * How long a gate waits for a decision, from 30 to 604800 seconds, in the approval requests and
+       * the runs that the backend creates in environments. It doesn't apply in connected namespaces,
+       * whose gates normally never expire. A timeout set at launch, or the pipeline's annotation
+       * `agent-workloads.io/gate-seconds`, takes precedence. A value above
        * `reconciler.longestHoldSeconds` is a config error. Without this setting, the launch form,
        * templates, MCP, batches and approval requests get 3 days. Other clients get 30 minutes, and
        * a warning.
@@ -463,13 +466,13 @@ export interface Config {
       maxOpenRequests?: number;
       /**
        * The name of a claim that a user's token must have to decide at gates, continue paused
-       * actions, save policies, save or request auto-approval rules, raise budgets, release
-       * emergency stops and remove pipelines. With a token that lacks it, these operations are
-       * refused. Your sign-in resolver must add it to browser sessions. Set it if MCP clients sign
-       * in with OAuth, so that they can't approve in their user's name. Default: no claim is
-       * required.
+       * actions, change policies, save or request auto-approval rules, govern pipelines, raise
+       * budgets and release emergency stops. Your sign-in resolver must add it. The tokens of MCP
+       * clients lack it, so they can't do these things in their user's name. Set `false` to let
+       * them. Default: `interactive` if `auth` lets clients sign in with OAuth, and otherwise
+       * `false`.
        */
-      requiredClaim?: string;
+      requiredClaim?: string | false;
       /**
        * The servers that can receive a webhook when an approval request is decided. A request with
        * a webhook URL on any other server is refused. Each entry has an `origin`, such as

@@ -4,6 +4,7 @@
  * @packageDocumentation
  */
 export { agentWorkloadsPlugin as default } from './plugin';
+export { withInteractiveClaim } from './withInteractiveClaim';
 export {
   agentWorkloadConditions,
   agentWorkloadNamespaceConditions,

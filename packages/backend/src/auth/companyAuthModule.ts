@@ -1,3 +1,4 @@
+import { withInteractiveClaim } from '@agent-workloads/backstage-plugin-agent-workloads-backend';
 import { createBackendModule } from '@backstage/backend-plugin-api';
 import {
   oidcAuthenticator,
@@ -8,7 +9,6 @@ import {
   createOAuthProviderFactory,
 } from '@backstage/plugin-auth-node';
 import { companyAccount } from './companyAccount';
-import { withInteractiveClaim } from './withInteractiveClaim';
 
 /** Backstage keeps a session only with a refresh token. Most providers give none without this scope. */
 const OFFLINE = 'offline_access';

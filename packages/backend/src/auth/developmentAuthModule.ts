@@ -1,3 +1,4 @@
+import { withInteractiveClaim } from '@agent-workloads/backstage-plugin-agent-workloads-backend';
 import { createBackendModule } from '@backstage/backend-plugin-api';
 import {
   authProvidersExtensionPoint,
@@ -10,7 +11,6 @@ import {
   readDevelopmentUsers,
 } from './developmentUsers';
 import { waitForCatalogUser } from './waitForCatalogUser';
-import { withInteractiveClaim } from './withInteractiveClaim';
 
 /** The user that the request names. */
 type DevelopmentResult = { userEntityRef: string };

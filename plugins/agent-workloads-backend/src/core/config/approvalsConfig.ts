@@ -1,9 +1,13 @@
+import type { Config } from '@backstage/config';
 import { z } from 'zod';
 import { normalizeTemplateRef } from '../domain/actions/templateRef';
 import { httpUrl, numberInRange, strict, text } from './configValues';
 
 /** The minimum secret length of the Standard Webhooks specification. */
 const MIN_SECRET_BYTES = 24;
+
+/** The claim that `withInteractiveClaim` adds. */
+export const DEFAULT_CLAIM = 'interactive';
 
 /** Every Backstage user token has these, so they can't tell a browser from an MCP client. */
 const STANDARD_CLAIMS = ['iss', 'sub', 'aud', 'iat', 'exp', 'uip'];
@@ -38,9 +42,12 @@ export const approvalsSchema = z.object({
   /** Who is asked for a rule that an approver may not add. */
   governors: z.array(text).default([]),
   maxOpenRequests: numberInRange(1, 100_000).optional(),
-  requiredClaim: text
+  requiredClaim: z
+    .union([z.literal(false), text], 'must be the name of a claim, or false')
+    // Environment variables give false as a string.
+    .transform(claim => (claim === 'false' ? false : claim))
     .refine(
-      claim => !STANDARD_CLAIMS.includes(claim),
+      claim => !claim || !STANDARD_CLAIMS.includes(claim),
       'must be a claim that your sign-in resolver adds, e.g. interactive. The tokens of MCP clients have this one too',
     )
     .optional(),
@@ -51,7 +58,32 @@ export const approvalsSchema = z.object({
   }).prefault({}),
 });
 
-export type ApprovalsConfig = z.infer<typeof approvalsSchema> & {
+type ApprovalsSection = z.infer<typeof approvalsSchema>;
+
+export type ApprovalsConfig = Omit<ApprovalsSection, 'requiredClaim'> & {
+  /** Undefined if every token of a user may decide. */
+  requiredClaim?: string;
   /** True if MCP clients can get a user's token through Backstage's OAuth sign-in. */
   isOAuthEnabled?: boolean;
 };
+
+/** Requires a claim while OAuth is on, because nothing else tells a client's token from its user's. */
+export function applyOAuthSettings(
+  section: ApprovalsSection,
+  root: Config,
+): ApprovalsConfig {
+  const isOAuthEnabled = hasOAuthClients(root);
+  const claim = section.requiredClaim ?? (isOAuthEnabled && DEFAULT_CLAIM);
+  return { ...section, isOAuthEnabled, requiredClaim: claim || undefined };
+}
+
+/** Reads the same keys as Backstage's auth backend, where the stable key replaces the experimental one. */
+function hasOAuthClients(root: Config): boolean {
+  if (root.getOptionalConfigArray('auth.staticClients')?.length) return true;
+  const metadataDocuments = root.has('auth.clientIdMetadataDocuments')
+    ? 'clientIdMetadataDocuments'
+    : 'experimentalClientIdMetadataDocuments';
+  return [metadataDocuments, 'experimentalDynamicClientRegistration'].some(
+    key => root.getOptionalBoolean(`auth.${key}.enabled`),
+  );
+}

@@ -13,6 +13,6 @@ export function findSignInProblem(
   return (
     requiredClaim &&
     resolver &&
-    `Nobody who signs in with the resolver ${resolver} will be able to decide at a gate, unless your backend wraps it: agentWorkloads.approvals.requiredClaim requires the claim "${requiredClaim}", and Backstage's own resolvers add none. Add the claim as docs/how-to/connect-an-ai-tool.md shows, or remove requiredClaim and turn OAuth for MCP clients off`
+    `Nobody who signs in with the resolver ${resolver} will be able to decide at a gate, unless your backend wraps it: decisions need the claim "${requiredClaim}", which keeps MCP clients from deciding, and Backstage's own resolvers add none. Add it as docs/how-to/connect-an-ai-tool.md shows`
   );
 }

@@ -141,6 +141,21 @@ it.each<[JsonObject, boolean]>([
 ])('knows whether OAuth is on with %j', (auth, expected) => {
   const config = readConfig(new ConfigReader({ auth, agentWorkloads: GOOD }));
   expect(config.approvals.isOAuthEnabled).toBe(expected);
+  expect(config.approvals.requiredClaim).toBe(
+    expected ? 'interactive' : undefined,
+  );
+});
+
+it.each([
+  ['browser', 'browser'],
+  [false, undefined],
+  ['false', undefined],
+])('with OAuth, reads requiredClaim: %j as %j', (requiredClaim, expected) => {
+  const config = new ConfigReader({
+    auth: { clientIdMetadataDocuments: { enabled: true } },
+    agentWorkloads: { ...GOOD, approvals: { requiredClaim } },
+  });
+  expect(readConfig(config).approvals.requiredClaim).toBe(expected);
 });
 
 it('refuses to require a claim that every token has', () => {

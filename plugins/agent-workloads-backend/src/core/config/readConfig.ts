@@ -11,7 +11,7 @@ import {
 } from '../domain/pipeline/gateSeconds';
 import type { DomainSettings } from '../domain/workload/settings';
 import { MIN_KEY_LENGTH } from './integrity/HmacSealer';
-import { approvalsSchema } from './approvalsConfig';
+import { applyOAuthSettings, approvalsSchema } from './approvalsConfig';
 import { artifactsSchema } from './artifactsConfig';
 import { clusterSchema } from './clusterConfig';
 import {
@@ -183,17 +183,6 @@ const sectionSchema = z
       });
   });
 
-/** Reads the same keys as Backstage's auth backend, where the stable key replaces the experimental one. */
-function isOAuthEnabled(root: Config): boolean {
-  if (root.getOptionalConfigArray('auth.staticClients')?.length) return true;
-  const metadataDocuments = root.has('auth.clientIdMetadataDocuments')
-    ? 'clientIdMetadataDocuments'
-    : 'experimentalClientIdMetadataDocuments';
-  return [metadataDocuments, 'experimentalDynamicClientRegistration'].some(
-    key => root.getOptionalBoolean(`auth.${key}.enabled`),
-  );
-}
-
 /** Reads and checks the whole section. Throws with the path of each wrong value and what is expected. */
 export function readConfig(root: Config) {
   const { success, data, error } = sectionSchema.safeParse(
@@ -234,7 +223,7 @@ export function readConfig(root: Config) {
     ...section,
     connectedNamespaces: listConnections(data),
     connectionPatterns: listPatterns(data),
-    approvals: { ...section.approvals, isOAuthEnabled: isOAuthEnabled(root) },
+    approvals: applyOAuthSettings(section.approvals, root),
     policy,
     cleanupAfterMs: cleanup.after,
     history: { retentionMs: days && days * DAY_SECONDS * 1000 },

@@ -119,6 +119,30 @@ describe.each([
     expect(await mayGovern()).toBe(false);
   });
 
+  it('lets a token without the required claim neither govern nor change policies', async () => {
+    const strict = await startApi({
+      config: { approvals: { requiredClaim: 'interactive' } },
+      provisioning: {
+        objects: account,
+        provisioner: calls,
+        namespaces: ['team-*'],
+      },
+    });
+    try {
+      await request(strict.server)
+        .post(`/api/agent-workloads/clusters/embedded/manifests/${path}`)
+        .set('Authorization', PERSON)
+        .send({ manifests: [template()] })
+        .expect(200);
+    } finally {
+      await strict.stop();
+    }
+    const author = calls[path].mock.lastCall?.[1];
+    expect(author.mayGovern('team-a')).toBe(false);
+    expect(author.getGovernors('team-a')).toContain('the claim interactive');
+    expect(author.policyDenial).toContain('lacks the claim interactive');
+  });
+
   it('says whether a plugin acts for the person', async () => {
     const body = { manifests: [template()] };
     await post(path, body);

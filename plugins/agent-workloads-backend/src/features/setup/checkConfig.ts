@@ -16,20 +16,26 @@ export function checkSigning(hasKey: boolean): SetupLine {
   };
 }
 
-/** Without a required claim, the token of an approver's MCP client can't be told from the approver's own. */
+/** With OAuth, only `requiredClaim: false` leaves the config without a claim. */
 export function checkOAuthClaim({
   isOAuthEnabled,
   requiredClaim,
 }: ApprovalsConfig): SetupLine[] {
   if (!isOAuthEnabled) return [];
-  const what = 'MCP clients that sign in with OAuth can’t decide';
-  if (requiredClaim) return [{ what, healthy: true }];
+  if (requiredClaim)
+    return [
+      {
+        what: 'MCP clients that sign in with OAuth can’t decide',
+        healthy: true,
+      },
+    ];
   return [
     {
-      what,
-      healthy: false,
+      what: 'MCP clients that sign in with OAuth can decide',
+      healthy: true,
+      warning: true,
       reason:
-        'OAuth sign-in is on, so an approver’s MCP client can decide at gates with its token. Add a claim in your sign-in resolver, and set agentWorkloads.approvals.requiredClaim to its name. See docs/how-to/connect-an-ai-tool.md',
+        'agentWorkloads.approvals.requiredClaim is false, so a client can approve, govern and change policies in its user’s name. To prevent that, see docs/how-to/connect-an-ai-tool.md',
     },
   ];
 }
@@ -41,7 +47,7 @@ export function checkSignInClaim(person: Person | undefined): SetupLine[] {
     {
       what: 'Your token has the claim that decisions need',
       healthy: false,
-      reason: `It lacks "${person.missingClaim}", which agentWorkloads.approvals.requiredClaim requires. If signing in again doesn’t help, add the claim in your sign-in resolver. See docs/how-to/connect-an-ai-tool.md`,
+      reason: `It lacks "${person.missingClaim}", which tells people from MCP clients, so you can’t approve, govern or change policies. If signing in again doesn’t help, an administrator must wrap the sign-in provider in withInteractiveClaim, or add the claim in its resolver. See docs/how-to/connect-an-ai-tool.md`,
     },
   ];
 }

@@ -72,7 +72,6 @@ it('names what does not work', async () => {
       [
         expect.stringContaining('It lacks "interactive"'),
         expect.stringContaining('group:default/gone is not in the catalog'),
-        expect.stringContaining('agentWorkloads.approvals.requiredClaim'),
         'Not checked: there is no other plugin',
         expect.stringContaining('This key is unknown'),
       ],
@@ -85,6 +84,16 @@ it('names what does not work', async () => {
       ],
     ],
   ]);
+});
+
+it('warns if the config lets MCP clients decide', async () => {
+  const { sections } = await aSetup().setup(ALL);
+  expect(sections[0]?.lines).toContainEqual({
+    what: 'MCP clients that sign in with OAuth can decide',
+    healthy: true,
+    warning: true,
+    reason: expect.stringContaining('requiredClaim is false'),
+  });
 });
 
 it('flags an old LiteLLM without a provisioner account, until the environment is updated', async () => {

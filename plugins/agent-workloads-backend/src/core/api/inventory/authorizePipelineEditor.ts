@@ -55,15 +55,16 @@ export async function authorizePipelineEditor(
   return { person, ...allowed };
 }
 
-/** Platform engineers share a field manager. All others have their own. */
+/** Platform engineers share a field manager. All others have their own. Like deciding, governing needs the required claim. */
 export function toPipelineEditor(
   store: ClusterStore,
   namespaces: ReadonlyArray<{ namespace: string }>,
   userEntityRef: string,
-  { governed, platform }: PipelineAccess,
+  { person, governed, platform }: PipelineAccess,
 ): PipelineEditor {
   const cluster = store.name;
   const { roles } = governed;
+  const missingClaim = person?.missingClaim;
   const isPlatform = namespaces.every(({ namespace }) =>
     platform.includes({ cluster, namespace }),
   );
@@ -71,8 +72,12 @@ export function toPipelineEditor(
     fieldManager: isPlatform
       ? PLATFORM_MANAGER
       : getUserFieldManager(userEntityRef),
-    mayGovern: namespace => governed.includes({ cluster, namespace }),
-    getGovernors: namespace => governed.describeHolders({ cluster, namespace }),
+    mayGovern: namespace =>
+      !missingClaim && governed.includes({ cluster, namespace }),
+    getGovernors: namespace =>
+      governed.includes({ cluster, namespace }) && missingClaim
+        ? `administrators whose token has the claim ${missingClaim} (yours lacks it, and MCP clients never get it)`
+        : governed.describeHolders({ cluster, namespace }),
     isOwner: ({ metadata }) => {
       const team = roles.readTeam({ cluster, namespace: metadata.namespace });
       return includesLauncher(listPipelineTeam(team, metadata), roles.caller);

@@ -11,6 +11,8 @@ import type { SecretPlan } from './secretValues';
 export interface ManifestAuthor extends PipelineEditor {
   /** True for a plugin or an MCP client that acts for the user. It can't raise or remove a budget. */
   isDelegated?: boolean;
+  /** Why its token can't change the policies of pipelines. Undefined if it can. */
+  policyDenial?: string;
   /** True if the catalog didn't answer, so that `isOwner` may miss a group. */
   hasOnlyTokenGroups?: boolean;
 }

@@ -256,6 +256,45 @@ describe('a pipeline with a budget', () => {
   });
 });
 
+describe('for a token that may not change policies', () => {
+  const client = { ...BY, policyDenial: 'It lacks the claim' };
+  const policies = object('ConfigMap', 'agent-workloads-policies');
+  const other = object('ConfigMap', 'a');
+  beforeEach(() => objects.put(aNamespace));
+
+  it('writes no policies, and nothing else of that request', async () => {
+    const request = { manifests: [other, policies], namespace };
+    await expect(provisioner().apply(request, client)).rejects.toThrow(
+      client.policyDenial,
+    );
+    expect(short(await apply(other))).toEqual(['ConfigMap created']);
+  });
+
+  it('prunes no policies', async () => {
+    const labels = { a: 'b' };
+    const name = 'agent-workloads-policies';
+    objects.put({
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: {
+        name,
+        namespace,
+        labels,
+        managedFields: [{ manager: BY.fieldManager, operation: 'Apply' }],
+      },
+    });
+    const result = await provisioner().apply(
+      { manifests: [other], namespace, prune: { labelSelector: 'a=b' } },
+      client,
+    );
+    expect(result.objects[1]).toMatchObject({
+      name,
+      outcome: 'failed',
+      message: expect.stringContaining(client.policyDenial),
+    });
+  });
+});
+
 describe('for somebody who may not change what decides in pipelines', () => {
   const launcher = { ...BY, mayGovern: () => false };
   const { apiVersion, kind, spec } = aTemplate();

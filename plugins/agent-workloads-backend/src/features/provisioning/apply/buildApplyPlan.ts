@@ -7,6 +7,7 @@ import type { ProvisioningConfig } from '../../../core/config/provisioningConfig
 import type { ClusterObjects } from '../../../core/kube/ClusterObjects';
 import { KINDS, type KindInfo } from '../../../core/kube/kinds';
 import { sortByApplyOrder } from './environmentKinds';
+import { assertPoliciesWritable } from './governancePermissions';
 import {
   type BackendUsers,
   checkAllowlist,
@@ -51,6 +52,8 @@ export async function buildApplyPlan(
     ]),
   );
   throwIfProblems(problems);
+  for (const { manifest } of manifests)
+    assertPoliciesWritable(manifest, author);
 
   const paths = new Map(
     manifests.map(({ manifest, path }) => [manifest, path]),

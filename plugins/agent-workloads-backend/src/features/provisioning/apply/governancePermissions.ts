@@ -2,6 +2,7 @@ import { NotAllowedError } from '@backstage/errors';
 import {
   ANNOTATIONS,
   ENVIRONMENT_CONFIGMAP,
+  POLICIES_CONFIGMAP,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { describeGovernors } from '../../../core/domain/pipeline/pipelineEditor';
 import { loosensBudget } from '../../../core/domain/pipeline/budget';
@@ -47,6 +48,17 @@ export function assertRemovable(
       `This removes a pipeline. ${formatGovernHint(author, namespace)}`,
     );
   assertBudgetKept(object, undefined, author);
+  assertPoliciesWritable(object, author);
+}
+
+/** Throws if the object holds an environment's policies, and the author's token couldn't save them in the editor. */
+export function assertPoliciesWritable(
+  { kind, metadata }: { kind: string; metadata: { name: string } },
+  { policyDenial }: ManifestAuthor,
+): void {
+  const isPolicies =
+    kind === 'ConfigMap' && metadata.name === POLICIES_CONFIGMAP;
+  if (isPolicies && policyDenial) throw new NotAllowedError(policyDenial);
 }
 
 function assertBudgetKept(

@@ -23,7 +23,7 @@ import {
 } from '../../../core/api/permissions/NamespacePermissions';
 import type { NamespaceRef } from '../../../core/api/permissions/namespaceResource';
 import type { NamespaceScope } from '../../../core/api/permissions/roles/Roles';
-import { hasClaim } from '../../../core/api/workloads/hasClaim';
+import { findTokenDenial } from '../../../core/api/gates/viewer';
 import { isRecord } from '../../../core/domain/isRecord';
 import { getClusterOrThrow } from '../../../core/kube/Clusters';
 import type {
@@ -134,13 +134,12 @@ async function authorizeAuthor(
         ref.namespace,
         governed.describeHolders(ref),
       );
-  const claim = context.approvalsConfig.requiredClaim;
   return {
     ...toPipelineEditor(store, namespaces, userEntityRef, access),
     hasOnlyTokenGroups: access.person?.hasOnlyTokenGroups,
-    isDelegated:
-      actor !== undefined ||
-      (claim !== undefined && !hasClaim(credentials, claim)),
+    isDelegated: actor !== undefined,
+    policyDenial:
+      access.person && findTokenDenial(access.person, 'change policies'),
   };
 }
 

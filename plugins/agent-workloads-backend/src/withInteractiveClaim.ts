@@ -2,10 +2,12 @@ import type {
   AuthProviderFactory,
   AuthResolverContext,
 } from '@backstage/plugin-auth-node';
+import { DEFAULT_CLAIM } from './core/config/approvalsConfig';
 
 /**
  * Adds the claim `interactive` to every token that a provider's sign-in resolvers issue. Backstage issues the tokens of
  * MCP clients without a resolver, so they lack it. See `agentWorkloads.approvals.requiredClaim`.
+ * @public
  */
 export function withInteractiveClaim(
   factory: AuthProviderFactory,
@@ -16,7 +18,7 @@ export function withInteractiveClaim(
 
 function addClaim(context: AuthResolverContext): AuthResolverContext {
   const issueToken: AuthResolverContext['issueToken'] = ({ claims }) =>
-    context.issueToken({ claims: { ...claims, interactive: true } });
+    context.issueToken({ claims: { ...claims, [DEFAULT_CLAIM]: true } });
   return {
     issueToken,
     findCatalogUser: query => context.findCatalogUser(query),
