@@ -43,6 +43,8 @@ export const ANNOTATIONS = {
   pipelineDefaults: `${GROUP}/pipeline-defaults`,
   /** Comma-separated refs of the users who wrote the workload's batch. Like its requester, they can't approve it. */
   authors: `${GROUP}/authors`,
+  /** JSON `{authors, hasUnknownAuthor?}`: who chose the values of the workload's schedule, besides its own requester. */
+  scheduleAuthors: `${GROUP}/schedule-authors`,
   /** Sealed JSON `{uid, at, mac}`: the schedule that launched the workload. */
   scheduledBy: `${GROUP}/scheduled-by`,
   /**

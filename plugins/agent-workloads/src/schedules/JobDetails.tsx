@@ -156,13 +156,23 @@ function Settings({ job, schedule, cron: { data: cron } }: Props) {
 
 function Launch({ schedule }: { schedule: ScheduleView }) {
   const t = useText();
-  const { requester, manifest } = schedule;
+  const { requester, manifest, authors = [], hasUnknownAuthor } = schedule;
+  const hasOtherAuthors =
+    authors.length > 0 && (authors.length > 1 || hasUnknownAuthor);
+  const chosenBy = [
+    ...authors,
+    ...(hasUnknownAuthor ? [t('schedule.one.unknownAuthor')] : []),
+  ];
   const { name, kind } = schedule.pipeline;
   const { data, error } = useFreshPipelines({ ...schedule, name });
   const pipeline = data?.items.find(each => each.kind === kind);
   const approval = pipeline && formatStartApproval(t, pipeline).join(' ');
   const items: Items = [
     [t('workload.meta.requester'), <EntityLink entityRef={requester} />],
+    [
+      t('schedule.one.authors'),
+      hasOtherAuthors ? <RefText text={chosenBy.join(', ')} /> : undefined,
+    ],
     [
       t('pipelines.approval'),
       approval ? <RefText text={approval} /> : undefined,

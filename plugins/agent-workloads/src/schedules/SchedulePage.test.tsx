@@ -185,6 +185,15 @@ describe('SchedulePage', () => {
     await waitFor(() => expect(screen.queryByText(unknown)).toBeNull());
   });
 
+  it('names the authors of a schedule that somebody took over', async () => {
+    const taken = { authors: ['user:default/rita'], hasUnknownAuthor: true };
+    await renderPages(getPath('taken'), {
+      schedules: [aSchedule(0, { name: 'taken', ...taken })],
+    });
+    expect(await screen.findByText('Values chosen by')).toBeInTheDocument();
+    expect(screen.getByText(/Somebody outside Backstage/)).toBeInTheDocument();
+  });
+
   it('refuses an expression that is not valid', async () => {
     await renderPages(getPath('often'), {
       schedules: [

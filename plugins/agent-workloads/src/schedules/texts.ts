@@ -137,7 +137,9 @@ export const scheduleMessages = {
     back: 'Back to schedules',
     noRequester: 'The requester is unknown',
     noRequesterText:
-      'This schedule was edited outside Backstage, so its runs have no requester. Save it here to become the requester.',
+      'What this schedule launches was set outside Backstage, so its runs have no requester. Save it here to become the requester. Its author stays unknown until you change a value.',
+    authors: 'Values chosen by',
+    unknownAuthor: 'Somebody outside Backstage',
     next: 'Next runs',
     nextNone: 'No upcoming runs.',
     nextSuspended:
@@ -191,11 +193,11 @@ export const scheduleMessages = {
     run: 'Launches one run, in addition to the scheduled ones. You become the requester.',
     runCronWorkflow:
       'Starts one run with the CronWorkflow’s current steps and values, whatever its schedule says. If it reaches a gate, you can’t approve it.',
-    edit: 'You become the requester of future runs.',
+    edit: 'Changing the timing keeps the requester. If you save an active schedule unchanged, you become its requester.',
     suspend:
       'Nothing is launched until the schedule is resumed. Active runs continue.',
     resume:
-      'Launches resume at the next scheduled time. Missed runs are skipped. You become the requester of future runs.',
+      'Launches resume at the next scheduled time. Missed runs are skipped.',
     delete:
       'No more runs are launched. Past runs are kept, and active runs continue.',
   },

@@ -8,6 +8,7 @@ import type {
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { canonicalJson } from '../domain/digest';
+import { listUsersToConfirm } from '../domain/gate/authors';
 import { isDoneBefore } from '../domain/gate/doneBefore';
 import { findEarlyActionIndexes } from '../domain/gate/earlyActions';
 import {
@@ -70,14 +71,17 @@ export async function applyTeamRules(
   rulesInput: TeamRulesInput,
 ): Promise<TeamRulesResult> {
   const { gate, platform, pipelineVerdict } = rulesInput;
+  const hasRules = platform.teamsMayOverrule && pipelineVerdict?.rules?.length;
+  const input = hasRules
+    ? await withUnknownAuthors(ports, rulesInput.input)
+    : rulesInput.input;
   const checks: Partial<SpotCheckState> = {};
   const apply = (usage: AutoApprovalUsage) => {
     const isRestored = isToday(usage.restoredAt, observed);
-    const facts = { ...rulesInput, ...checks, isRestored };
+    const facts = { ...rulesInput, ...checks, input, isRestored };
     return evaluateTeamRules(observed, facts, usage);
   };
   const { scope, link } = getAutoApprovalScope(observed, gate);
-  const hasRules = platform.teamsMayOverrule && pipelineVerdict?.rules?.length;
   const countsAll = listAutoApprovalLimits(rulesInput).length > 0;
   if (!hasRules && !countsAll) {
     const result = apply({ usage: new Map(), counted: new Set() });
@@ -118,6 +122,21 @@ export async function applyTeamRules(
       return result;
   }
   throw new Error('too many gates count against the daily limits');
+}
+
+/** A requester or author whom the catalog can't confirm may have written a rule under another name. */
+async function withUnknownAuthors(
+  { members, settings, logger }: ReconcilerPorts,
+  input: PolicyInput,
+): Promise<PolicyInput> {
+  const { requester, authors } = input;
+  const { unknownRequester } = settings;
+  const users = listUsersToConfirm({ requester }, authors, unknownRequester);
+  const unconfirmed = await members.listMissing(users).catch(error => {
+    logger.warn(`Failed to look up a run's authors in the catalog: ${error}`);
+    return users;
+  });
+  return unconfirmed.length > 0 ? { ...input, hasUnknownAuthor: true } : input;
 }
 
 function listEarlyIndexes(

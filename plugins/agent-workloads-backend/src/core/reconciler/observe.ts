@@ -371,7 +371,9 @@ async function checkStart(
   if (problems.length > 0 || workload.metadata.deletionTimestamp)
     return { problems };
   const lineage =
-    attempt > 1 ? deriveLineage({ ...repeated, attempt }, history) : undefined;
+    attempt > 1
+      ? deriveLineage({ ...repeated, attempt }, history)
+      : history.scheduled;
   const start = {
     lineage,
     repeatedValues: repeated.values,

@@ -52,6 +52,8 @@ export interface ReconcilerPorts {
   lookUpCreator(ref: string): Promise<Creator>;
   /** The users whom Argo's labels may name. Rejects if the catalog is unavailable. */
   findLabeledUsers(labels: readonly string[]): Promise<string[]>;
+  /** Rejects if the catalog is unavailable. */
+  members: { listMissing(refs: readonly string[]): Promise<string[]> };
   usage: UsageCollector;
   pendingPods: Pick<PendingPodInspector, 'explain'>;
   history: History;

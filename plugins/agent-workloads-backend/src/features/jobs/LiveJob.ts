@@ -20,6 +20,7 @@ import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { findScheduleOwner } from '../notifications';
 import {
   getScheduledTemplateName,
+  needsTakeover,
   readScheduleTiming,
   summarizeWorkloadTemplate,
   toLiveSchedule,
@@ -84,6 +85,10 @@ export function toScheduleJob(
   const pipeline = getScheduledTemplateName(schedule);
   const owner =
     resource.owner ?? findScheduleOwner(store, { namespace, pipeline });
+  // In an environment, the schedule's own owner is usually the requester who has left.
+  const recipient = needsTakeover(schedule)
+    ? findScheduleOwner(store, { namespace, pipeline }) ?? owner
+    : resource.requester ?? owner;
   const { objective } = summarizeWorkloadTemplate(schedule);
   const kinds = ['workloads', 'workflows', 'schedules'] as const;
   return {
@@ -93,7 +98,7 @@ export function toScheduleJob(
     }),
     timing: readScheduleTiming(live),
     resource,
-    recipient: (resource.requester ?? owner)?.toLowerCase(),
+    recipient: recipient?.toLowerCase(),
     view: {
       title: truncateObjective(objective),
       owner,

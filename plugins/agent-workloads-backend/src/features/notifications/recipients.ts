@@ -2,6 +2,7 @@ import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workl
 import type { GroupMembership } from '../../core/api/gates/GroupMembership';
 import { getViewerPermissions } from '../../core/api/gates/viewer';
 import { findPipelineOwner } from '../../core/api/inventory/findPipelineOwner';
+import { mayApprove } from '../../core/domain/gate/authors';
 import { getCurrentApprovers } from '../../core/domain/gate/deadlines';
 import { listPendingApprovers } from '../../core/domain/gate/evaluateGate';
 import type { TemplateName } from '../../core/domain/pipeline/connected/listedTemplates';
@@ -65,7 +66,7 @@ export async function listContinueRecipients(
   members: Pick<GroupMembership, 'expandToUsers'>,
 ): Promise<string[]> {
   return (await listApproverUsers(gate, members))
-    .filter(person => person !== gate.terms.requester)
+    .filter(person => mayApprove(gate.terms, person))
     .slice(0, MAX_NOTIFICATION_RECIPIENTS - 1);
 }
 

@@ -76,6 +76,16 @@ describe('whoever chose the values', () => {
     expect(record?.authors).toEqual(['user:default/grace', 'user:default/ada']);
   });
 
+  it('is an author again when a value is changed back', async () => {
+    const job = await startJob({ ...GATED, launcher: 'grace' });
+    for (const version of ['2', '3', '1']) {
+      await stop(job);
+      await runAgain(job, { parameters: { env: 'production', version } });
+    }
+    expect(await job.decide('approve', 'grace')).toBe(403);
+    expect(await job.decide('approve', 'linus')).toBe(201);
+  });
+
   it('stays an author when spec.attempt starts the attempt', async () => {
     const job = await startJob({ ...GATED, launcher: 'grace' });
     await stop(job);
@@ -122,6 +132,59 @@ describe('whoever chose the values', () => {
     expect(await preview('linus')).toEqual([
       expect.stringMatching(/^The only possible approvers are .*grace.*linus/),
     ]);
+  });
+});
+
+describe('a requester or author whom the catalog lacks', () => {
+  const start = (unknownRequester: 'allow' | 'twoApprovers' = 'twoApprovers') =>
+    startJob({
+      spec: VERSIONED,
+      connection: { ...GATED.connection, unknownRequester },
+    });
+  const readView = async (job: Job) =>
+    (await job.get('', 'grace')).body.gateHistory.at(-1);
+
+  it('makes a gate that already waits need a second approval', async () => {
+    const job = await start();
+    await job.removeUser('ada');
+    await job.clock.advance(60_000);
+    expect((await readView(job)).approverProblems).toEqual([
+      expect.stringContaining('needs a second approval'),
+    ]);
+    expect(await job.decide('approve', 'ada')).toBe(403);
+    expect(await job.decide('approve', 'grace')).toBe(201);
+    expect(await readView(job)).toMatchObject({
+      state: 'Waiting',
+      terms: { requiredApprovals: 2 },
+      missing: [expect.stringMatching(/^1 approval/)],
+    });
+    expect(await job.decide('approve', 'linus')).toBe(201);
+    expect((await readView(job)).state).toBe('Approved');
+  });
+
+  it("counts after a colleague's Run again too", async () => {
+    const job = await start();
+    await stop(job);
+    await runAgain(job, undefined, 'linus');
+    await job.removeUser('ada');
+    await job.decide('approve', 'grace');
+    expect(job.waiting()).toBeDefined();
+  });
+
+  it('needs no second approval where unknown requesters need none', async () => {
+    const job = await start('allow');
+    await job.removeUser('ada');
+    await job.decide('approve', 'grace');
+    expect(job.waiting()).toBeUndefined();
+  });
+
+  it("can't be ruled out while the catalog is down, which keeps nobody from rejecting", async () => {
+    const job = await start();
+    jest
+      .spyOn(job.catalog, 'getEntitiesByRefs')
+      .mockRejectedValue(new Error('down'));
+    expect(await job.decide('approve', 'grace')).toBe(503);
+    expect(await job.decide('reject', 'grace')).toBe(201);
   });
 });
 

@@ -8,10 +8,12 @@ import {
   type WorkloadRef,
   type WorkloadResource,
 } from '../../core/api/permissions/resource';
+import type { NamespaceScope } from '../../core/api/permissions/roles/Roles';
 import { isRecord } from '../../core/domain/isRecord';
 import {
   verifyScheduleRequester,
   type ScheduleRequester,
+  type SealedSchedule,
 } from '../../core/domain/workload/seals/schedule';
 import type { Sealer } from '../../core/domain/workload/seals/Sealer';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
@@ -24,7 +26,7 @@ export interface LiveSchedule {
   store: ClusterStore;
   schedule: AgentWorkloadSchedule;
   resource: WorkloadResource;
-  /** Who last changed it through the API. Absent if it has been changed by other means since. */
+  /** Who last saved it through the API. Absent if what it launches was changed by other means since. */
   requester?: ScheduleRequester;
 }
 
@@ -59,18 +61,33 @@ export function findScheduledPipeline(
   schedule: AgentWorkloadSchedule,
   settings: ScheduledPipeline['settings'],
 ): ScheduledPipeline {
-  const { namespace } = schedule.metadata;
+  return {
+    template: findScheduledTemplate(store, schedule),
+    settings,
+    connection: getConnection(store, schedule.metadata.namespace),
+  };
+}
+
+export function findScheduledTemplate(
+  store: ClusterStore,
+  schedule: SealedSchedule,
+): ScheduledPipeline['template'] {
   const { pipeline, isClusterWide } = summarizeWorkloadTemplate(schedule);
-  const template = createTemplateLookup(store, namespace)(
-    pipeline,
-    isClusterWide,
-  );
-  return { template, settings, connection: getConnection(store, namespace) };
+  const lookup = createTemplateLookup(store, schedule.metadata.namespace);
+  return lookup(pipeline, isClusterWide);
+}
+
+/** What somebody must be allowed to launch. */
+export function getLaunchScope({
+  schedule,
+  resource,
+}: LiveSchedule): Required<NamespaceScope> {
+  return { ...resource, template: getScheduledTemplateName(schedule) };
 }
 
 /** The template that a schedule launches, whether or not it exists. */
 export function getScheduledTemplateName(
-  schedule: AgentWorkloadSchedule,
+  schedule: SealedSchedule,
 ): ScheduleView['pipeline'] {
   const { pipeline, isClusterWide } = summarizeWorkloadTemplate(schedule);
   return {
@@ -89,7 +106,7 @@ export function scheduleNotFoundError(ref: WorkloadRef): NotFoundError {
 }
 
 /** What lists show of a schedule's workloads. The API server does not check the template, so any field may be wrong. */
-export function summarizeWorkloadTemplate({ spec }: AgentWorkloadSchedule): {
+export function summarizeWorkloadTemplate({ spec }: SealedSchedule): {
   objective: string;
   owner?: string;
   pipeline: string;

@@ -23,11 +23,12 @@ import {
 import { getConnection } from '../../core/kube/namespaces/getConnection';
 import type { CallContext } from '../../core/wiring/createCoreServices';
 import {
-  getScheduledTemplateName,
+  getLaunchScope,
   scheduleNotFoundError,
   toLiveSchedule,
   type LiveSchedule,
 } from './LiveSchedule';
+import { needsTakeover } from './scheduleProblems';
 
 const USER_REQUIRED_MESSAGE =
   'Only users, or services acting for a user, can change schedules here. Change the resource in the cluster instead';
@@ -126,13 +127,17 @@ export async function assertScheduleAllowed(
   }
 }
 
-/** A schedule belongs to whoever may delete its runs: its owners and its requester. */
+/**
+ * A schedule belongs to whoever may delete its runs: its owners and its requester. If it needs a new requester, every
+ * launcher may change it, because its owners may be none.
+ */
 function getCheck(
-  { schedule, resource }: LiveSchedule,
+  live: LiveSchedule,
   { schedulable, launchable }: SchedulePermissions,
   operation: ScheduleOperation,
 ): { allowed: Allowed<NamespaceScope>; scope: NamespaceScope; what: string } {
-  const scope = { ...resource, template: getScheduledTemplateName(schedule) };
+  const { schedule, resource } = live;
+  const scope = getLaunchScope(live);
   if (operation === 'launch')
     return { allowed: launchable, scope, what: describeLaunch(scope) };
   const permitted = operation === 'run' ? launchable : schedulable;
@@ -141,7 +146,12 @@ function getCheck(
     resource,
   );
   const what = `${operation} this schedule`;
-  return { allowed: permitted.withHolders(owners), scope, what };
+  const mayTakeOver =
+    operation !== 'delete' &&
+    needsTakeover(schedule) &&
+    permitted.includes(scope);
+  const allowed = mayTakeOver ? permitted : permitted.withHolders(owners);
+  return { allowed, scope, what };
 }
 
 /** The operations that the caller can't perform on a schedule, with the reasons that the API would give. */

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { ConflictError, InputError } from '@backstage/errors';
+import { ConflictError, InputError, NotAllowedError } from '@backstage/errors';
 import {
   agentWorkloadSchedulePermission,
   ANNOTATIONS,
@@ -31,14 +31,20 @@ import {
 } from '../../core/domain/workload/launch/listRepeatedSpecs';
 import {
   computeScheduleDigest,
-  sealScheduleRequester,
-  verifyScheduleRequester,
+  sealSchedule,
+  type SealedSchedule,
 } from '../../core/domain/workload/seals/schedule';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
 import { retryOnConflict } from '../../core/runtime/retryOnConflict';
 import type { CallContext } from '../../core/wiring/createCoreServices';
-import { summarizeWorkloadTemplate, toLiveSchedule } from './LiveSchedule';
+import { addAuthor, listAuthoredValues } from './authors';
+import { checkRequester } from './checkRequester';
+import {
+  getScheduledTemplateName,
+  summarizeWorkloadTemplate,
+  toLiveSchedule,
+} from './LiveSchedule';
 import { followsPipeline, readScheduleDefaults } from './resolveScheduledSpec';
 import {
   assertGenerationMatches,
@@ -69,8 +75,8 @@ function toDefaultsAnnotation({
   };
 }
 
-// Creates, changes and deletes schedules for people. Whoever creates or changes one becomes the requester of its
-// workloads.
+// Creates, changes and deletes schedules for people. Whoever creates or saves one becomes the requester of its
+// workloads, and an author of its values.
 
 /**
  * Rejects a workload that could not be launched now, with all reasons. The same person and key create only one
@@ -89,7 +95,6 @@ export async function createSchedule(
   const id = computeLaunchId({ by, cluster, namespace, key });
   const name =
     launch.name || generateWorkloadName(pipeline.name, id, MAX_NAME_LENGTH);
-  const now = clock.now();
   const prepared = await prepareLaunch(
     context,
     { ...launch, name: generateDryRunName(name) },
@@ -104,27 +109,22 @@ export async function createSchedule(
     mustBeCurrent: true,
   });
   const spec = { ...timing, workloadTemplate: { spec: requestedSpec } };
-  const requestedBy = sealScheduleRequester(sealer, {
-    clusterUid: store.clusterUid,
-    namespace,
-    name,
-    uid: '',
-    generation: 1,
-    spec,
-    annotations: toDefaultsAnnotation(launch),
-    by,
-    at: now.toISOString(),
-  });
   const annotations = {
-    [ANNOTATIONS.requestedBy]: requestedBy,
     [ANNOTATIONS.launchId]: id,
     ...toDefaultsAnnotation(launch),
   };
+  const created = { metadata: { namespace, name, annotations }, spec };
+  const sealed = sealSchedule(sealer, store.clusterUid, created, {
+    by,
+    at: clock.now().toISOString(),
+    generation: 1,
+    values: addAuthor(store, created, { by, earlier: [] }),
+  });
   try {
     assertNoProblems(problems, "The run can't be launched");
     await store.createWorkload(workload, { dryRun: true });
-    const metadata = { namespace, name, annotations };
-    const schedule = await store.schedules.create({ metadata, spec });
+    await assertMayBeRequester(context, by, { store, schedule: created });
+    const schedule = await store.schedules.create(sealed);
     return { store, schedule, warnings };
   } catch (error) {
     const existing = await store.schedules.read({ namespace, name });
@@ -140,7 +140,7 @@ export async function createSchedule(
   }
 }
 
-/** An earlier try may have created the schedule and lost the response. The seal proves the person and the content. */
+/** An earlier try may have created the schedule and lost the response. The seal proves the person. */
 function hasCreated(
   context: CallContext,
   store: ClusterStore,
@@ -162,33 +162,35 @@ function hasCreated(
         completeSentSpec(request.prepared.sentSpec, stored.spec),
       ]
     : listRepeatedSpecs(request.prepared, stored);
-  const isSame = specs.some(spec => {
-    const same = {
-      ...existing,
-      spec: { ...request.timing, workloadTemplate: { spec } },
-    };
-    const { requester } = toLiveSchedule(context.sealer, store, same);
-    return requester?.by === request.by;
-  });
-  if (isSame) return true;
+  const isSame = specs.some(
+    spec =>
+      computeScheduleDigest({
+        ...request.timing,
+        workloadTemplate: { spec },
+      }) === computeScheduleDigest(existing.spec),
+  );
+  const { requester } = toLiveSchedule(context.sealer, store, existing);
+  if (isSame && requester?.by === request.by) return true;
   throw new ConflictError(
     `This Idempotency-Key has already created the schedule ${name}, which has other content now. Use a new key for another schedule`,
   );
 }
 
 /**
- * A caller who may not launch can still suspend a schedule: it launches nothing until someone else changes
- * it.
+ * Sending a workload, or an active schedule as it is, saves it. Suspending, resuming or moving it keeps its requester and
+ * its authors. A caller who may not launch can still suspend it.
  */
 export async function updateSchedule(
   context: CallContext,
   ref: WorkloadRef,
   { generation, timing, launch }: ScheduleChange,
 ): Promise<StoredSchedule> {
+  const { sealer, clock } = context;
   const person = await assertUser(context);
+  const { userEntityRef: by } = person;
   return retryOnConflict(MAX_CONFLICT_ATTEMPTS, async () => {
     const { store, schedule } = await readSchedule(context, ref);
-    // The caller becomes the author, so resuming counts as a launch. A changed workload gets its own checks.
+    // Resuming counts as a launch. A changed workload gets its own checks.
     await assertScheduleAllowed(
       context,
       { store, schedule },
@@ -200,17 +202,29 @@ export async function updateSchedule(
       ? await prepareWorkloadChange(context, schedule, ref, launch, person)
       : { workloadTemplate: schedule.spec.workloadTemplate };
     const spec = { ...timing, workloadTemplate };
-    // A launcher keeps their schedule when its team suspends it.
-    const kept =
-      !launch && isOnlySuspended(schedule.spec, spec)
-        ? verifyScheduleRequester(context.sealer, store.clusterUid, schedule)
-        : undefined;
-    const by = kept?.by ?? person.userEntityRef;
-    const changed = withSpec(
-      context,
-      { store, schedule },
-      { spec, annotations, by },
-    );
+    const isSame =
+      computeScheduleDigest(spec) === computeScheduleDigest(schedule.spec);
+    const metadata = {
+      ...schedule.metadata,
+      annotations: { ...schedule.metadata.annotations, ...annotations },
+    };
+    const next = { ...schedule, metadata, spec };
+    const live = toLiveSchedule(sealer, store, schedule);
+    const isSaved = launch !== undefined || (isSame && !timing.suspend);
+    if (isSaved)
+      await assertMayBeRequester(context, by, { store, schedule: next });
+    const earlier = listAuthoredValues(live);
+    const requester = isSaved
+      ? { by, values: addAuthor(store, next, { by, earlier }) }
+      : live.requester && { ...live.requester, values: earlier };
+    const changed = requester
+      ? sealSchedule(sealer, store.clusterUid, next, {
+          ...requester,
+          at: clock.now().toISOString(),
+          // The API server increments the generation if and only if the spec changes.
+          generation: (metadata.generation ?? 1) + (isSame ? 0 : 1),
+        })
+      : next;
     return async () => ({
       store,
       schedule: await store.schedules.replace(changed),
@@ -219,14 +233,25 @@ export async function updateSchedule(
   });
 }
 
-function isOnlySuspended(
-  before: AgentWorkloadSchedule['spec'],
-  after: AgentWorkloadSchedule['spec'],
-): boolean {
-  return (
-    computeScheduleDigest({ ...before, suspend: true }) ===
-    computeScheduleDigest(after)
-  );
+/** A token can have a user or a group that the catalog lacks. Such a schedule would never launch. */
+async function assertMayBeRequester(
+  context: CallContext,
+  by: string,
+  { store, schedule }: { store: ClusterStore; schedule: SealedSchedule },
+): Promise<void> {
+  const scope = {
+    cluster: store.name,
+    namespace: schedule.metadata.namespace,
+    template: getScheduledTemplateName(schedule),
+  };
+  // The check is repeated at each launch, so an unavailable catalog need not prevent saving.
+  const problem = await checkRequester(context, by, scope, {
+    fresh: true,
+  }).catch(() => undefined);
+  if (problem)
+    throw new NotAllowedError(
+      `The schedule would never launch for ${by}, because only the catalog can tell at a scheduled time whether you may. ${problem.reason}. Add your user and its groups to the catalog, or ask a launcher to save it`,
+    );
 }
 
 export async function deleteSchedule(
@@ -322,38 +347,6 @@ function withHiddenValues(
     ...launch,
     parameters: keepHiddenValues(parameters, orchestration.parameters),
   };
-}
-
-/** The API server increments the generation if and only if the spec changes. */
-function withSpec(
-  { sealer, clock }: CallContext,
-  { store, schedule }: StoredSchedule,
-  change: {
-    spec: AgentWorkloadSchedule['spec'];
-    annotations?: Record<string, string>;
-    by: string;
-  },
-): AgentWorkloadSchedule {
-  const { spec, by } = change;
-  const metadata = {
-    ...schedule.metadata,
-    annotations: { ...schedule.metadata.annotations, ...change.annotations },
-  };
-  const isSame =
-    computeScheduleDigest(spec) === computeScheduleDigest(schedule.spec);
-  const requestedBy = sealScheduleRequester(sealer, {
-    ...metadata,
-    clusterUid: store.clusterUid,
-    generation: (metadata.generation ?? 1) + (isSame ? 0 : 1),
-    spec,
-    by,
-    at: clock.now().toISOString(),
-  });
-  const annotations = {
-    ...metadata.annotations,
-    [ANNOTATIONS.requestedBy]: requestedBy,
-  };
-  return { ...schedule, metadata: { ...metadata, annotations }, spec };
 }
 
 function assertMaySchedule(

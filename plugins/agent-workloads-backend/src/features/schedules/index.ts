@@ -1,6 +1,12 @@
 export { findScheduleGaps, readSchedule } from './queries';
-export { hasFailedToLaunch, readScheduleTiming } from './scheduleProblems';
+export { checkRequester } from './checkRequester';
 export {
+  hasFailedToLaunch,
+  needsTakeover,
+  readScheduleTiming,
+} from './scheduleProblems';
+export {
+  getLaunchScope,
   getScheduledTemplateName,
   summarizeWorkloadTemplate,
   toLiveSchedule,

@@ -13,12 +13,23 @@ import {
 } from '../../core/api/workloads/validateRunStart';
 import type { NewCondition } from '../../core/domain/workload/conditions';
 import { getScheduledTime } from '../../core/domain/workload/launch/scheduledNames';
+import {
+  readScheduleAuthors,
+  toAuthorsAnnotation,
+} from '../../core/domain/workload/scheduleAuthors';
 import { sealScheduledBy } from '../../core/domain/workload/seals/scheduledBy';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
+import { CATALOG_UNAVAILABLE } from '../../core/reconciler/resolveTarget';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
-import { findScheduledPipeline, toLiveSchedule } from './LiveSchedule';
+import { listAuthoredValues } from './authors';
+import { checkRequester } from './checkRequester';
+import {
+  findScheduledPipeline,
+  getLaunchScope,
+  toLiveSchedule,
+} from './LiveSchedule';
 import {
   findDefaultsProblem,
   resolveScheduledSpec,
@@ -30,6 +41,7 @@ export type ScheduleDependencies = CoreServices & { store: ClusterStore };
 /** The schedule condition that says whether the latest scheduled time launched a workload, and if not, why. */
 export const LAUNCHED_CONDITION = 'Launched';
 export const CANNOT_START = 'CannotStart';
+export const REQUESTER_REFUSED = 'RequesterRefused';
 
 /** The result of handling one scheduled time. */
 export interface LaunchOutcome {
@@ -39,8 +51,8 @@ export interface LaunchOutcome {
 }
 
 /**
- * Launches the workload of a schedule, with the same checks and seal as a launch through the API. The schedule's own
- * requester wrote what it runs, and so stays an author if somebody else launches it.
+ * Launches the workload of a schedule, with the same checks and seal as a launch through the API. The run inherits the
+ * schedule's authors, whoever launches it.
  */
 export async function createScheduledWorkload(
   ports: ScheduleDependencies,
@@ -75,10 +87,17 @@ export async function createScheduledWorkload(
     scheduleUid: schedule.metadata.uid,
     at: ports.clock.now().toISOString(),
   });
+  const [authorship] = listAuthoredValues(
+    toLiveSchedule(ports.sealer, store, schedule),
+  );
   const workload = {
     metadata: {
       ...metadata,
-      annotations: { ...annotations, [ANNOTATIONS.scheduledBy]: scheduledBy },
+      annotations: {
+        ...annotations,
+        ...toAuthorsAnnotation(authorship, by),
+        [ANNOTATIONS.scheduledBy]: scheduledBy,
+      },
     },
     spec,
   };
@@ -91,14 +110,9 @@ export async function createScheduledWorkload(
   };
   let check = await validateRunStart(next, ports);
   assertNoProblems(check.problems, `The run ${name} can't be launched`);
-  const author = toLiveSchedule(ports.sealer, store, schedule).requester?.by;
-  if (author !== undefined && author !== by) {
-    Object.assign(workload.metadata.annotations, {
-      [ANNOTATIONS.authors]: author,
-    });
-    // A lack of approvers then only warns, because the run may need none.
-    check = await validateRunStart(next, ports);
-  }
+  const lineage = readScheduleAuthors(workload.metadata);
+  // A lack of approvers then only warns, because the run may need none.
+  if (lineage) check = await validateRunStart({ ...next, lineage }, ports);
   return {
     workload: await createWorkload(store, workload, {
       ...ports,
@@ -122,6 +136,10 @@ export async function launchScheduled(
   const { namespace } = schedule.metadata;
   const by = toLiveSchedule(ports.sealer, store, schedule).requester?.by;
   try {
+    // Until the namespace is read, nobody has a role in it.
+    requireNamespace(store, namespace, 'launch');
+    const hold = await findRequesterHold(ports, schedule);
+    if (hold) return { condition: hold, handled: false };
     await createScheduledWorkload(ports, schedule, { name, by });
     logger.info('Launched scheduled workload', { workload: name });
   } catch (error) {
@@ -138,6 +156,39 @@ export async function launchScheduled(
     return { condition, handled: false };
   }
   return toLaunchedOutcome(name);
+}
+
+/** Why a schedule launches nothing for its requester. One from kubectl has none, and is bound only by RBAC. */
+export async function findRequesterHold(
+  ports: ScheduleDependencies,
+  schedule: AgentWorkloadSchedule,
+): Promise<NewCondition<string> | undefined> {
+  const live = toLiveSchedule(ports.sealer, ports.store, schedule);
+  if (!live.requester) return undefined;
+  const { by, predatesRoles } = live.requester;
+  return checkRequester(ports, by, getLaunchScope(live), { fresh: true }).then(
+    problem =>
+      problem && !(predatesRoles && problem.lacksOnlyRole)
+        ? notLaunchedCondition(
+            REQUESTER_REFUSED,
+            `The schedule was last saved by ${by}, who may not launch it now. ${problem.reason}. To take it over, a launcher selects "Edit values" and saves it`,
+          )
+        : undefined,
+    // An outage neither refuses a requester, nor ends a refusal.
+    () =>
+      findRequesterRefusal(schedule) ??
+      notLaunchedCondition(
+        CATALOG_UNAVAILABLE,
+        `The catalog is unavailable, so it is unknown whether ${by} may still launch the schedule. It tries again every minute`,
+      ),
+  );
+}
+
+/** A change of the timing doesn't end it, so it counts for every generation. */
+export function findRequesterRefusal({
+  status,
+}: AgentWorkloadSchedule): NewCondition<string> | undefined {
+  return status?.conditions?.find(({ reason }) => reason === REQUESTER_REFUSED);
 }
 
 /** If the schedule did launch the workload, an earlier reconcile failed to record that. */

@@ -223,7 +223,7 @@ describe('a schedule', () => {
       AbortSignal.timeout(60_000),
     );
     expect(api.notifications.send.mock.calls).toMatchObject([
-      [{ recipients: { entityRef: ['user:default/grace'] } }],
+      [{ recipients: { entityRef: [aConnectedNamespace().owner] } }],
     ]);
     const linus = mockCredentials.user.header('user:default/linus');
     await call(linus, 'patch', SCHEDULE, {

@@ -5,7 +5,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError } from '@backstage/errors';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
-import { sealScheduleRequester } from '../../core/domain/workload/seals/schedule';
+import { sealSchedule } from '../../core/domain/workload/seals/schedule';
 import { createWorkloadSeals } from '../../core/domain/workload/seals/WorkloadSeals';
 import {
   anEnvironment,
@@ -32,26 +32,21 @@ function aCluster(overrides: Parameters<typeof aSchedule>[0] = {}) {
   const store = new InMemoryClusterStore({ now: () => clock.now() });
   store.put(aTemplate());
   store.put(anEnvironment());
-  const schedule = aSchedule(overrides);
-  const requestedBy = sealScheduleRequester(TEST_SEALER, {
-    ...schedule.metadata,
-    clusterUid: store.clusterUid,
-    generation: 1,
-    spec: schedule.spec,
-    by: ADA,
-    at: '2026-11-20T12:00:00Z',
-  });
-  const annotations = { [ANNOTATIONS.requestedBy]: requestedBy };
-  store.schedules.put({
-    ...schedule,
-    metadata: { ...schedule.metadata, annotations },
-  });
+  store.schedules.put(
+    sealSchedule(TEST_SEALER, store.clusterUid, aSchedule(overrides), {
+      by: ADA,
+      at: '2026-11-20T12:00:00Z',
+      generation: 1,
+      values: [{ digests: [], authors: [ADA] }],
+    }),
+  );
   const ports: ScheduleDependencies = {
     ...createTestBackend({ clock, connection: { store } }).services,
     store,
     settings: SETTINGS,
   };
   jest.spyOn(ports.approverValidator, 'check').mockResolvedValue([]);
+  jest.spyOn(ports.members, 'getOwnershipRefs').mockResolvedValue([ADA]);
   const now = () => {
     const found = store.schedules.cache.get(KEY);
     if (!found) throw new Error('there is no schedule');
@@ -127,9 +122,10 @@ describe('the series of a scheduled workload', () => {
   });
 });
 
-it('knows no requester after somebody edited the schedule in the cluster', async () => {
-  const { pass, store, edit } = aCluster();
-  edit({ failedWorkloadsHistoryLimit: 1 });
+it('knows no requester after somebody edited its workload in the cluster', async () => {
+  const { pass, store, edit, now } = aCluster();
+  const spec = { ...now().spec.workloadTemplate.spec, objective: 'Other' };
+  edit({ workloadTemplate: { spec } });
   await pass();
   const [workload] = store.workloads.list();
   expect(workload && requesterOf(workload, 1)).toEqual({ kind: 'unknown' });

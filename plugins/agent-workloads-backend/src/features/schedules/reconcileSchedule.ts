@@ -8,14 +8,19 @@ import { canonicalJson } from '../../core/domain/digest';
 import { toKubeTimestamp } from '../../core/domain/time';
 import { withCondition } from '../../core/domain/workload/conditions';
 import { getScheduledTime } from '../../core/domain/workload/launch/scheduledNames';
+import { sealSchedule } from '../../core/domain/workload/seals/schedule';
 import { createWorkloadSeals } from '../../core/domain/workload/seals/WorkloadSeals';
 import { getStopIntent, type StopState } from '../../core/domain/workload/stop';
 import type { ObjectRef } from '../../core/kube/storedObjects';
+import { CATALOG_UNAVAILABLE } from '../../core/reconciler/resolveTarget';
 import { planSchedule, type DueRun, type SchedulePlan } from './planSchedule';
 import {
   CANNOT_START,
+  findRequesterHold,
+  findRequesterRefusal,
   launchScheduled,
   notLaunchedCondition,
+  REQUESTER_REFUSED,
   type LaunchOutcome,
   type ScheduleDependencies,
 } from './launchScheduled';
@@ -36,8 +41,9 @@ export async function reconcileSchedule(
   if (store.writeProblem) return { requeueAt: retryAt };
   const isDue = planFromCache(ports, cached).due.kind !== 'nothing';
   // The cache may be stale: the schedule may have been suspended, or the last reconcile may have launched this run.
-  const schedule = isDue ? await store.schedules.read(ref) : cached;
-  if (!schedule || schedule.metadata.deletionTimestamp) return {};
+  const read = isDue ? await store.schedules.read(ref) : cached;
+  if (!read || read.metadata.deletionTimestamp) return {};
+  const schedule = await sealTimingChange(ports, read);
   // The template has not been validated.
   const { orchestration } = schedule.spec.workloadTemplate.spec;
   const pipeline = orchestration?.workflowTemplateRef?.name;
@@ -56,8 +62,23 @@ export async function reconcileSchedule(
     await recordLaunchKey(ports, store, workload);
     await store.deleteWorkload(workload.metadata, workload.metadata.uid);
   }
-  const isBlocked = plan.due.kind === 'launch' && !outcome?.handled;
+  const isBlocked = outcome?.handled === false && plan.due.kind !== 'invalid';
   return { requeueAt: isBlocked ? retryAt : plan.next };
+}
+
+/** Keeps the requester of a schedule whose timing was changed outside the API. The seal outlasts only one such change. */
+async function sealTimingChange(
+  { store, sealer, clock }: ScheduleDependencies,
+  schedule: AgentWorkloadSchedule,
+): Promise<AgentWorkloadSchedule> {
+  const { requester } = toLiveSchedule(sealer, store, schedule);
+  const { generation = 1 } = schedule.metadata;
+  if (!requester || requester.generation === generation) return schedule;
+  const at = clock.now().toISOString();
+  const current = { ...requester, generation, at };
+  return store.schedules.replace(
+    sealSchedule(sealer, store.clusterUid, schedule, current),
+  );
 }
 
 function planFromCache(
@@ -83,14 +104,21 @@ async function handleDueRun(
   due: DueRun,
 ): Promise<LaunchOutcome | undefined> {
   const { metadata, status } = schedule;
+  // A takeover must end the refusal before the next time is due.
+  const hold =
+    due.kind !== 'launch' &&
+    findRequesterRefusal(schedule) &&
+    (await findRequesterHold(ports, schedule));
+  if (hold) return { condition: hold, handled: due.kind === 'skip' };
   const failure = status?.conditions?.find(
     ({ reason, observedGeneration }) =>
-      reason === CANNOT_START && observedGeneration === metadata.generation,
+      [CANNOT_START, CATALOG_UNAVAILABLE].includes(reason) &&
+      observedGeneration === metadata.generation,
   );
   // It is late because it couldn't start, and people need that cause.
   if (failure && due.kind === 'skip' && due.reason === 'TooLate')
     return {
-      condition: notLaunchedCondition(CANNOT_START, failure.message),
+      condition: notLaunchedCondition(failure.reason, failure.message),
       handled: true,
     };
   switch (due.kind) {
@@ -122,13 +150,11 @@ function computeNextStatus(
     observedTimes,
     ...('time' in due &&
       outcome?.handled && { lastScheduleTime: toKubeTimestamp(due.time) }),
-    ...(outcome && {
-      conditions: withCondition(
-        status?.conditions ?? [],
-        outcome.condition,
-        observed,
-      ),
-    }),
+    conditions: outcome
+      ? withCondition(status?.conditions ?? [], outcome.condition, observed)
+      : status?.conditions?.filter(
+          ({ reason }) => reason !== REQUESTER_REFUSED,
+        ),
   };
 }
 

@@ -139,7 +139,7 @@ describe('the defaults of a pipeline', () => {
 
     setDefaults({ mode: 'Policy' }, '600');
     expect((await change(1, { schedule: '@daily' })).body).toMatchObject({
-      requester: 'user:default/grace',
+      requester: 'user:default/ada',
       manifest: expect.stringContaining('mode: Policy\n'),
       differences: [
         { field: 'onTimeout', schedule: 'Hold', pipeline: 'Reject' },
@@ -397,13 +397,13 @@ describe('POST /schedules', () => {
 });
 
 describe('PATCH /schedules/…', () => {
-  it('makes the caller the requester', async () => {
+  it('makes the caller the requester only if they save it without moving it', async () => {
     await create();
     const { body, status } = await change(1, { schedule: '@hourly' });
     expect(status).toBe(200);
     expect(body).toMatchObject({
       generation: 2,
-      requester: 'user:default/grace',
+      requester: 'user:default/ada',
       timing: { schedule: '@hourly' },
     });
     const same = await change(2, { schedule: '@hourly' }, 'linus');
@@ -535,9 +535,9 @@ describe('POST /schedules/…/runs', () => {
     ]);
     const getAuthors = (name: string) =>
       api.store.workloads.get({ ...KEY, name })?.metadata.annotations?.[
-        ANNOTATIONS.authors
+        ANNOTATIONS.scheduleAuthors
       ];
-    expect(getAuthors(body.name)).toBe('user:default/linus');
+    expect(getAuthors(body.name)).toBe('{"authors":["user:default/linus"]}');
     await api.clock.advance(61_000);
     const own = await runNow('his-own-click', 1, as('linus')).expect(201);
     expect(own.body.warnings).toBeUndefined();
@@ -705,7 +705,8 @@ describe('GET /schedules', () => {
     expect((await get(BASE)).body.total).toBe(1);
     // After another change, nobody is the requester.
     const now = await stored();
-    const spec = { ...now.spec, schedule: '@hourly' };
+    const other = { ...now.spec.workloadTemplate.spec, objective: 'Other' };
+    const spec = { ...now.spec, workloadTemplate: { spec: other } };
     api.store.schedules.put({ ...now, spec });
     expect((await get(BASE)).body.total).toBe(0);
     expect((await get(NIGHTLY)).status).toBe(404);

@@ -12,8 +12,13 @@ import {
   describeUnreadableTemplates,
   getClusterTemplates,
 } from '../../core/kube/templates';
+import { CATALOG_UNAVAILABLE } from '../../core/reconciler/resolveTarget';
 import { findParameterProblem } from './describeBrokenSchedules';
-import { CANNOT_START, LAUNCHED_CONDITION } from './launchScheduled';
+import {
+  CANNOT_START,
+  findRequesterRefusal,
+  LAUNCHED_CONDITION,
+} from './launchScheduled';
 import {
   getScheduledTemplateName,
   summarizeWorkloadTemplate,
@@ -54,14 +59,23 @@ export function readScheduleTiming(live: LiveSchedule): JobTiming {
       status?.lastScheduleTime,
     ]),
     advice:
-      "Check whether an earlier run can't be stopped, and read the backend's log",
+      missed?.reason === CATALOG_UNAVAILABLE
+        ? missed.message
+        : "Check whether an earlier run can't be stopped, and read the backend's log",
   };
 }
 
 /** True if the schedule has tried, and launches nothing until somebody changes it or its pipeline. */
 export function hasFailedToLaunch(schedule: AgentWorkloadSchedule): boolean {
   const { reason } = findMissedLaunch(schedule) ?? {};
-  return reason === CANNOT_START || reason === 'Invalid';
+  return (
+    reason === CANNOT_START || reason === 'Invalid' || needsTakeover(schedule)
+  );
+}
+
+/** True if its requester has left, or may no longer launch it. */
+export function needsTakeover(schedule: AgentWorkloadSchedule): boolean {
+  return findRequesterRefusal(schedule) !== undefined;
 }
 
 function findDefinitionProblem(live: LiveSchedule): string | undefined {

@@ -22,6 +22,7 @@ import { truncateObjective } from '../../core/api/workloads/workloadViews';
 import { toKubeTimestamp } from '../../core/domain/time';
 import type { RunResult } from '../../core/storage/history/History';
 import { findScheduleOwner } from '../notifications';
+import { listAuthoredValues } from './authors';
 import { isRunning, findTimingProblem } from './planSchedule';
 import { describeScheduleProblem } from './scheduleProblems';
 import { listScheduleDifferences } from './listScheduleDifferences';
@@ -137,6 +138,7 @@ export function toScheduleDetail(
   const pipeline = findScheduledPipeline(store, schedule, context.settings);
   const isConnected = isOutsideEnvironment(store, resource.namespace);
   const disclosure = getDisclosure(context, resource, isConnected);
+  const [{ authors, hasUnknownAuthor }] = listAuthoredValues(live);
   const show = (spec: AgentWorkloadSpec) =>
     isConnected
       ? maskSpec({ ...spec }, disclosure, context.mayEdit(live))
@@ -146,6 +148,8 @@ export function toScheduleDetail(
     objective: summarizeWorkloadTemplate(schedule).objective,
     spec: { ...show(schedule.spec.workloadTemplate.spec) },
     manifest: writeYaml(show(resolveScheduledSpec(schedule, pipeline))),
+    authors,
+    ...(hasUnknownAuthor && { hasUnknownAuthor }),
     followsPipeline: followsPipeline(schedule) && !pipeline.connection,
     ...(context.visible.includes(resource) && {
       differences: listScheduleDifferences(schedule, pipeline),

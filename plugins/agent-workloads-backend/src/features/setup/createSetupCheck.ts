@@ -55,6 +55,7 @@ import { checkConnectedNamespaces } from './checkConnectedNamespaces';
 import { checkDeletedNamespaces } from './checkPatternNamespaces';
 import { checkPatterns } from './checkPatterns';
 import { checkActionSources, checkNotifications } from './checkPlugins';
+import { checkSchedules } from './checkSchedules';
 import { checkSkippedRuns } from './checkSkippedRuns';
 import { checkWatches } from './checkWatches';
 import { isApprovalsOnly, readUsage, type Usage } from './readUsage';
@@ -262,6 +263,7 @@ async function checkConnection(
       ...checkDeletedNamespaces(store),
       ...(await checkConnectedNamespaces(services, { store, apiFetch, user })),
       ...(await checkPatterns({ services, store, apiFetch, user })),
+      ...(await checkSchedules(services, store)),
       ...(await checkOutdated(services, store)),
       ...(await checkEnvironments(services, cluster)),
       ...(await checkPipelinePolicies(

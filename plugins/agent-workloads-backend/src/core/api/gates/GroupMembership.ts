@@ -121,6 +121,12 @@ export class GroupMembership {
     return [...found];
   }
 
+  /** The refs that the catalog doesn't have. Rejects if it is unavailable. `fresh` bypasses the cache. */
+  async listMissing(refs: readonly string[], fresh = false): Promise<string[]> {
+    const found = await this.#read([...new Set(refs.map(lower))], fresh);
+    return refs.filter(ref => !found.get(lower(ref)));
+  }
+
   /** Loads display names. Falls back to the last part of the ref if the catalog has none. */
   async loadDisplayNames(
     people: readonly string[],

@@ -32,10 +32,8 @@ export async function mayContinueActions(
     context.credentials,
     VIEW_PERMISSIONS,
   );
-  const authors = [
-    ...(await findAuthors(context, resource.cluster, resource)),
-    ...(context.liveWorkloads.find(resource)?.authors ?? []),
-  ];
+  const live = context.liveWorkloads.find(resource);
+  const authors = await findAuthors(context, live ?? { resource });
   return (
     trusted?.resolution?.state === 'Approved' &&
     !caller.person?.actor &&
@@ -70,10 +68,7 @@ export async function continueActions(
     throw new NotFoundError(
       `The run ${ref.name} has no gate ${ref.nodeId} in its current attempt`,
     );
-  const authors = [
-    ...(await findAuthors(context, ref.cluster, workload.stored.metadata)),
-    ...(workload.authors ?? []),
-  ];
+  const authors = await findAuthors(context, workload);
   const viewer = toGateViewer(caller, workload.resource, authors);
   const approvers = getCurrentApprovers(gate);
   const asApprover = viewer && { ...viewer, ownershipEntityRefs: approvers };

@@ -28,6 +28,7 @@ import {
   describeMembership,
   listRequiredMemberships,
 } from '../../domain/gate/requirements';
+import { listUsersToConfirm } from '../../domain/gate/authors';
 import { describeDeniedProposal } from '../../domain/gate/evaluateGate';
 import { hasBackendActions } from '../../domain/actions/actionDescriptors';
 import { findEditProblem } from '../../domain/actions/checkInput';
@@ -166,24 +167,24 @@ export async function decideGate(
       return async () => same;
     }
     const permitted = caller.decidable.includes(workload.resource);
-    const authors = await findAuthors(
-      context,
-      ref.cluster,
-      workload.stored.metadata,
-    );
+    const authors = await findAuthors(context, workload);
     if (
       request.decision === 'approve' &&
       (await hasCreatedRun(context, workload, person.userEntityRef))
     )
       authors.push(person.userEntityRef);
-    authors.push(...(workload.authors ?? []));
     const viewer = { ...person, permitted, authors };
     const pending = { workload, gate, viewer, caller, now: clock.now() };
     const needsCredentials = await checkDecision(context, pending, request);
+    const hasUnknownAuthor =
+      request.decision === 'approve' && (await isAuthorGone(context, pending));
     const operation = OPERATIONS[request.decision];
     const target = toStopTarget(ref.cluster, workload.workload);
     if (operation) await assertAdmitted(context.admit, { operation, target });
-    const decision = buildSealedDecision(pending, id, request);
+    const decision = buildSealedDecision(pending, request, {
+      id,
+      ...(hasUnknownAuthor && { hasUnknownAuthor }),
+    });
     return async () => {
       await workload.store
         .appendDecision(workload.stored, gate, decision)
@@ -258,6 +259,24 @@ async function checkDecision(
   if (serializeSelection(request.selection ?? {}) !== undefined)
     await checkProposal(context, pending, request);
   return false;
+}
+
+/** True if the catalog lacks the requester or an author, and the gate needs a second approval for that reason. */
+async function isAuthorGone(
+  { members, settings }: DecidingContext,
+  { workload, gate, viewer }: PendingDecision,
+): Promise<boolean> {
+  const users = listUsersToConfirm(
+    gate.terms,
+    viewer.authors,
+    workload.connection?.unknownRequester ?? settings.unknownRequester,
+  );
+  const gone = await members.listMissing(users, true).catch(() => {
+    throw new ServiceUnavailableError(
+      'The catalog is unavailable, so it is unknown whether the run needs a second approval. Try again in a moment',
+    );
+  });
+  return gone.length > 0;
 }
 
 /** The controller only lists a gate's files, so it doesn't notice a store that refuses to read them. */
@@ -460,12 +479,12 @@ function assertSendBackLimit({ requests, attempt }: LiveWorkload): void {
 
 function buildSealedDecision(
   { workload, gate, viewer, now }: PendingDecision,
-  id: string,
   request: DecisionRequest,
+  fields: Pick<GateDecision, 'id' | 'hasUnknownAuthor'>,
 ): GateDecision {
   return workload.seals.sealDecision(gate, {
     ...toDecisionFields(request),
-    id,
+    ...fields,
     by: viewer.userEntityRef,
     ...describeMembership(gate.terms, ref =>
       includesRef([viewer.userEntityRef, ...viewer.ownershipEntityRefs], ref),

@@ -6,7 +6,7 @@ import {
   getCurrentApprovers,
   getCurrentDeadline,
 } from '../../domain/gate/deadlines';
-import { isExcludedAuthor } from '../../domain/gate/authors';
+import { mayApprove } from '../../domain/gate/authors';
 import { toKubeTimestamp } from '../../domain/time';
 import {
   acceptsDecisions,
@@ -154,22 +154,12 @@ function findViewerDenial(
       reason: 'You need the permission agentworkload.gate.decide.',
     };
   }
-  const { requester, allowSelfApproval } = gate.terms;
-  if (
-    !allowSelfApproval &&
-    requester !== undefined &&
-    isSameRef(requester, viewer.userEntityRef)
-  ) {
+  if (!mayApprove(gate.terms, viewer.userEntityRef, viewer.authors)) {
     return {
       code: 'self-approval',
-      reason: "You can't approve your own request.",
-    };
-  }
-  if (isExcludedAuthor(gate.terms, viewer.authors, viewer.userEntityRef)) {
-    return {
-      code: 'self-approval',
-      reason:
-        "You can't approve your own request. You chose the values that this attempt repeats, last saved the run's schedule, created its batch or one that it was copied from, or started or retried the run in Argo.",
+      reason: isSameRef(gate.terms.requester ?? '', viewer.userEntityRef)
+        ? "You can't approve your own request."
+        : "You can't approve your own request. You launched or scheduled the run's values before, created its batch or one that it was copied from, or started or retried the run in Argo.",
     };
   }
   if (hasDecided(gate, viewer)) {

@@ -11,8 +11,7 @@ import {
   type Entity,
 } from '@backstage/catalog-model';
 import type { GroupMembership } from '../gates/GroupMembership';
-import { isExcludedAuthor } from '../../domain/gate/authors';
-import { mayApprove } from '../../domain/gate/evaluateGate';
+import { mayApprove } from '../../domain/gate/authors';
 import type { Target } from '../../domain/pipeline/target';
 import type {
   TargetProblem,
@@ -137,9 +136,7 @@ function describeOwnerProblem(
   const others = [...members].filter(user => mayApprove(terms, user));
   if (others.length === 0)
     return `${requester} is its only owner, and nobody can approve their own request. Ask someone else to launch it`;
-  const eligible = others.filter(
-    user => !isExcludedAuthor(terms, authors, user),
-  );
+  const eligible = others.filter(user => mayApprove(terms, user, authors));
   if (eligible.length === 0)
     return `${others.join(
       ' and ',

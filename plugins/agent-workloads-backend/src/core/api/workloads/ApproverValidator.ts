@@ -1,6 +1,6 @@
 import type { LoggerService } from '@backstage/backend-plugin-api';
 import type { GateTerms } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { isExcludedAuthor } from '../../domain/gate/authors';
+import { listUsersToConfirm, mayApprove } from '../../domain/gate/authors';
 import type { GroupMembership } from '../gates/GroupMembership';
 
 export type Terms = Partial<
@@ -13,7 +13,11 @@ export type Terms = Partial<
     | 'allowSelfApproval'
     | 'requiredApprovals'
   >
-> & { authors?: readonly string[] };
+> & {
+  authors?: readonly string[];
+  /** The namespace's setting. With it, the check also looks for the requester and the authors in the catalog. */
+  unknownRequester?: string;
+};
 
 /** What the catalog says about the approvers of a gate. */
 export interface ApproverCheck {
@@ -48,13 +52,12 @@ export class ApproverValidator {
     termsList: readonly Terms[],
     fresh = false,
   ): Promise<ApproverCheck[]> {
-    const refs = termsList.flatMap(
-      ({ approvers = [], mustInclude = [], rules = [] }) => [
-        ...approvers,
-        ...mustInclude,
-        ...rules.flatMap(rule => rule.approvers),
-      ],
-    );
+    const refs = termsList.flatMap(terms => [
+      ...(terms.approvers ?? []),
+      ...(terms.mustInclude ?? []),
+      ...(terms.rules ?? []).flatMap(rule => rule.approvers),
+      ...listExpectedUsers(terms),
+    ]);
     try {
       const users = await this.#options.members.expandToUsers(refs, fresh);
       return termsList.map(terms => checkApproverTerms(terms, users));
@@ -80,28 +83,29 @@ export function listRefProblems(
 }
 
 export function checkApproverTerms(terms: Terms, users: Users): ApproverCheck {
-  const {
-    approvers = [],
-    mustInclude = [],
-    requester,
-    allowSelfApproval,
-  } = terms;
-  const problems = listRefProblems(approvers, users);
+  const { approvers = [], mustInclude = [], requester } = terms;
+  const gone = listExpectedUsers(terms).filter(user => !users.get(user));
+  const problems = [
+    ...listRefProblems(approvers, users),
+    ...gone.map(
+      user =>
+        `The gate needs a second approval, because the catalog doesn't have ${user}, who requested the run or chose its values`,
+    ),
+  ];
   const people = new Set(approvers.flatMap(ref => [...(users.get(ref) ?? [])]));
-  const mayApprove = (person: string) =>
-    (allowSelfApproval || person !== requester?.toLocaleLowerCase('en-US')) &&
-    !isExcludedAuthor(terms, terms.authors, person);
+  const isEligible = (person: string) =>
+    mayApprove(terms, person, terms.authors);
   const absent = mustInclude.filter(
     ref =>
       ![...(users.get(ref) ?? [])].some(
-        person => people.has(person) && mayApprove(person),
+        person => people.has(person) && isEligible(person),
       ),
   );
   absent.forEach(ref =>
     problems.push(`A member of ${ref} must approve, but none is eligible`),
   );
-  const eligibleCount = [...people].filter(mayApprove).length;
-  const needed = terms.requiredApprovals ?? 1;
+  const eligibleCount = [...people].filter(isEligible).length;
+  const needed = gone.length > 0 ? 2 : terms.requiredApprovals ?? 1;
   if (people.size > 0 && eligibleCount === 0)
     problems.push(describeExcluded([...people], requester));
   else if (people.size > 0 && eligibleCount < needed)
@@ -112,7 +116,13 @@ export function checkApproverTerms(terms: Terms, users: Users): ApproverCheck {
     );
   // These only warn, because a run may never reach a gate that the rule matches.
   for (const rule of terms.rules ?? []) {
-    const ruleTerms = { ...terms, ...rule, mustInclude: [], rules: [] };
+    const ruleTerms = {
+      ...terms,
+      ...rule,
+      mustInclude: [],
+      rules: [],
+      unknownRequester: undefined,
+    };
     for (const problem of checkApproverTerms(ruleTerms, users).problems)
       if (!problems.includes(problem))
         problems.push(`${problem} (approval rule ${rule.name})`);
@@ -122,6 +132,11 @@ export function checkApproverTerms(terms: Terms, users: Users): ApproverCheck {
     canBeApproved: people.size > 0 && absent.length === 0,
     ...(people.size > 0 && eligibleCount < needed && { hasTooFew: true }),
   };
+}
+
+function listExpectedUsers(terms: Terms): string[] {
+  const { authors, unknownRequester = 'allow' } = terms;
+  return listUsersToConfirm(terms, authors, unknownRequester);
 }
 
 function describeExcluded(people: string[], requester = ''): string {

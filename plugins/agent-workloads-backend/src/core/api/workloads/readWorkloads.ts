@@ -55,6 +55,7 @@ import {
   findEmergencyStopScope,
 } from './buildRunControls';
 import { toArchivedResource, type WorkloadSnapshot } from './WorkloadSnapshot';
+import { withMaskedGates } from './withMaskedGates';
 import {
   toWorkloadDetail,
   toWorkloadSummary,
@@ -71,7 +72,7 @@ import {
   getDisclosure,
   redactMessage,
 } from '../masking/disclosure';
-import { maskNodeValues } from '../masking/maskValues';
+import { maskNodeValues, maskSentence } from '../masking/maskValues';
 import { redactNode } from '../masking/redactViews';
 import {
   showOutputs,
@@ -215,8 +216,18 @@ export async function getWorkload(
       ? found.live
       : liveWorkloads.getArchivedSnapshot(found.record);
   if (found.kind !== 'live' && !ref.uid) audience.addArchived(ref, newest.uid);
+  const maskGates = (view: WorkloadDetail) =>
+    withMaskedGates(context, view, () =>
+      loadAttempt(
+        context,
+        { ...ref, uid: view.uid, attempt: view.attempt },
+        caller.readable,
+      ),
+    );
   if (requestedAttempt !== undefined && requestedAttempt !== newest.attempt)
-    return getEarlierAttempt(context, newest, requestedAttempt, caller);
+    return maskGates(
+      await getEarlierAttempt(context, newest, requestedAttempt, caller),
+    );
   const { attempt, status, uid, clusterUid } = newest;
   const key = { clusterUid, workloadUid: uid };
   const outlines = await history.listAttemptOutlines(key);
@@ -269,7 +280,7 @@ export async function getWorkload(
   const shown = await describeOutsideRun(context, newest, masked, caller);
   const labels = newest.batch ? { [LABELS.batch]: newest.batch } : undefined;
   const metadata = { name: ref.name, uid, labels };
-  return withReplacement(context, { metadata }, shown);
+  return withReplacement(context, { metadata }, await maskGates(shown));
 }
 
 async function getEarlierAttempt(
@@ -297,14 +308,16 @@ async function getEarlierAttempt(
 /** Adds problems with approvers to the gates that wait for people. */
 async function withApproverProblems(
   services: CoreServices,
-  { authors }: WorkloadSnapshot,
+  { authors, resource }: WorkloadSnapshot,
   detail: WorkloadDetail,
 ): Promise<WorkloadDetail> {
   const waiting = detail.gateHistory.filter(
     ({ state, terms }) => state === 'Waiting' && terms.mode !== 'Policy',
   );
+  const { unknownRequester = services.settings.unknownRequester } =
+    findKnownConnection(services.clusters, resource) ?? {};
   const checks = await services.approverValidator.check(
-    waiting.map(({ terms }) => ({ ...terms, authors })),
+    waiting.map(({ terms }) => ({ ...terms, authors, unknownRequester })),
   );
   return {
     ...detail,
@@ -403,7 +416,10 @@ export async function getAttemptView(
     view.nodes = view.nodes.map(node =>
       redactNode(maskNodeValues(node, mask), disclosure),
     );
-    view.message &&= redactMessage(mask(view.message), disclosure);
+    view.message &&= redactMessage(
+      maskSentence(view.message, mask),
+      disclosure,
+    );
   }
   return {
     ...view,

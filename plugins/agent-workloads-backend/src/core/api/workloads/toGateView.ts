@@ -28,7 +28,7 @@ import {
   getSuppliedAnswers,
   type RecordedResolution,
 } from '../../domain/gate/resolution';
-import { listQuorumApprovers } from '../../domain/gate/requirements';
+import { getQuorum, listQuorumApprovers } from '../../domain/gate/requirements';
 import { readSelection } from '../../domain/gate/selection';
 import type { GateSnapshot } from './WorkloadSnapshot';
 import {
@@ -80,9 +80,10 @@ export function toGateView(
     ...publicFields
   } = gate;
   const claim = findActiveClaim(decisions);
+  const approvals = trusted ? getEffectiveVotes(trusted).approvals : [];
   const outdated =
     trusted?.state === 'Waiting'
-      ? listOutdatedApprovals(trusted, getEffectiveVotes(trusted).approvals)
+      ? listOutdatedApprovals(trusted, approvals)
       : [];
   return {
     ...publicFields,
@@ -100,6 +101,7 @@ export function toGateView(
     deadline: toKubeTimestamp(getCurrentDeadline(trusted ?? gate)),
     terms: {
       ...gate.terms,
+      requiredApprovals: getQuorum(gate.terms, approvals),
       approvers: gate.terms.rules
         ? listQuorumApprovers(gate.terms)
         : getCurrentApprovers(trusted ?? gate),

@@ -20,13 +20,10 @@ import {
 } from '../../kube/templates';
 import type { ClusterStore, NewWorkload } from '../../kube/ClusterStore';
 import type { TargetResolver } from '../../reconciler/resolveTarget';
-import type { ApproverValidator } from './ApproverValidator';
-import {
-  assertAuthorIsLauncher,
-  assertLauncher,
-  type LauncherServices,
-} from './assertLauncher';
+import type { ApproverValidator, Terms } from './ApproverValidator';
+import { assertLauncher, type LauncherServices } from './assertLauncher';
 import { findAuthors, type AuthorSource } from './findAuthors';
+import { listAttemptAuthors } from '../../domain/gate/authors';
 import { findQuorumWarning } from '../../domain/gate/quorumWarnings';
 import {
   inspectConnectedRun,
@@ -66,7 +63,7 @@ export interface NextRun {
   template: WorkflowTemplate | undefined;
   /** The requester, if known. */
   by: string | undefined;
-  /** What it inherits from the workload's earlier attempts. */
+  /** What it inherits from its schedule, or from the workload's earlier attempts. */
   lineage?: Lineage;
   /** Of the caller, who must be allowed to launch the template, and able to read the run's target. Absent at a scheduled time. */
   credentials?: BackstageCredentials;
@@ -93,8 +90,6 @@ export async function validateRunStart(
       namespace,
       template: ref,
     });
-  // A schedule from kubectl has no author, and is bound only by RBAC.
-  else if (by) await assertAuthorIsLauncher(options, by, connection, ref);
   const readProblem = describeUnreadableTemplates(store, namespace, ref);
   if (readProblem) throw new ServiceUnavailableError(readProblem);
   const lookup = createTemplateLookup(store, namespace);
@@ -107,10 +102,10 @@ export async function validateRunStart(
     requester: by,
     hasUnknownAuthor: lineage?.hasUnknownAuthor,
   };
-  const authors = [
-    ...(lineage?.authors ?? []),
-    ...(await findAuthors(options, store.name, metadata)),
-  ];
+  const authors = await findAuthors(options, {
+    resource: { ...metadata, cluster: store.name },
+    authors: listAttemptAuthors({ metadata }, lineage),
+  });
   const run = { termsOptions, template, lookup };
   const inspection = connection
     ? inspectConnectedRun(run, connection)
@@ -132,7 +127,11 @@ export async function validateRunStart(
   });
   const approvers = await checkApprovers(
     inspection,
-    authors,
+    {
+      authors,
+      unknownRequester:
+        connection?.unknownRequester ?? settings.unknownRequester,
+    },
     approverValidator,
   );
   const reported = problems.map(({ message }) => message);
@@ -169,11 +168,11 @@ export async function validateRunStart(
 /** Checks that somebody can approve at a workload's gates. Otherwise they would reject at their deadline. */
 async function checkApprovers(
   inspection: RunInspection,
-  authors: readonly string[],
+  people: Pick<Terms, 'authors' | 'unknownRequester'>,
   approverValidator: Pick<ApproverValidator, 'check'>,
 ): Promise<{ problems: Problem[]; warnings: string[] }> {
   const { hasGate, knowsApprovers, rules, approverAdvice } = inspection;
-  const terms = { ...inspection.terms, rules, authors };
+  const terms = { ...inspection.terms, rules, ...people };
   if (!hasGate || !knowsApprovers || terms.mode === 'Policy')
     return { problems: [], warnings: [] };
   let [check] = await approverValidator.check([terms]);

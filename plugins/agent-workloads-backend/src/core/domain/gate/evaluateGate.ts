@@ -13,6 +13,7 @@ import type { IsolatedSteps } from '../pipeline/network/isolation';
 import type { AutoApproval } from '../rules/teamRule';
 import type { EvidenceCheck } from './evidence';
 import { mergeDenials } from '../rules/actionVerdicts';
+import { mayApprove } from './authors';
 import { getCurrentApprovers, getClosingTime } from './deadlines';
 import { describeErrorBlock } from '../rules/policyErrors';
 import { listMissingApprovals } from './requirements';
@@ -181,14 +182,6 @@ export function acceptsDecisions(
     gate.state === 'Waiting' &&
     gate.terms.mode !== 'Policy' &&
     !isGateClosed(gate, now)
-  );
-}
-
-/** True if this person's approval counts. A rejection always does. */
-export function mayApprove(terms: GateTerms, by: string): boolean {
-  return (
-    terms.allowSelfApproval ||
-    terms.requester?.toLowerCase() !== by.toLowerCase()
   );
 }
 

@@ -4,7 +4,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 type Terms = Pick<GateTerms, 'approvers' | 'mustInclude' | 'rules'>;
-type Membership = Pick<GateDecision, 'groups' | 'rules'>;
+type Membership = Pick<GateDecision, 'groups' | 'rules' | 'hasUnknownAuthor'>;
 
 export interface MissingApprovals {
   count: number;
@@ -50,6 +50,15 @@ export function listRequiredMemberships(terms: Terms): string[][] {
   ];
 }
 
+/** How many approvals a gate needs. Its terms are sealed when it opens, and an author can become unknown afterwards. */
+export function getQuorum(
+  { requiredApprovals }: GateTerms,
+  approvals: readonly Membership[],
+): number {
+  const isInDoubt = approvals.some(({ hasUnknownAuthor }) => hasUnknownAuthor);
+  return Math.max(requiredApprovals, isInDoubt ? 2 : 1);
+}
+
 /** What the quorum and each rule still need. One approval counts for all of them that name its author. */
 export function listMissingApprovals(
   terms: GateTerms,
@@ -60,7 +69,7 @@ export function listMissingApprovals(
     ({ groups }) => !terms.rules || groups?.some(ref => from.includes(ref)),
   );
   const missing = [
-    { count: Math.max(1, terms.requiredApprovals) - inQuorum.length, from },
+    { count: getQuorum(terms, approvals) - inQuorum.length, from },
     ...(terms.rules ?? []).map(({ name, approvers, requiredApprovals }) => ({
       count:
         requiredApprovals -

@@ -1,10 +1,13 @@
 import { REQUEST_FILE_PLACEHOLDER } from '../argo/templateSyntax';
+import { computeDigest } from '../digest';
 import { isResourceParameter } from '../pipeline/preflightParameters';
 import {
   omitSuppliedParameters,
   type RunParameter,
 } from '../run/runParameters';
 import type { RunSpec } from './spec';
+
+const DIGEST_LENGTH = 12;
 
 /** What an attempt runs with. */
 export interface AttemptValues {
@@ -63,6 +66,30 @@ export function listChangedValues(
         before.has(name) &&
         after.has(name),
     }));
+}
+
+/**
+ * Identifies the values of a spec without storing them: two specs have the same values if they share a digest. One digest
+ * leaves out the defaults that are written out, and the other still fits after a default has changed.
+ */
+export function digestValues(
+  spec: RunSpec,
+  declared: ReadonlyArray<{ name: string; default?: string }> | undefined,
+  isConnected: boolean,
+): string[] {
+  const { workflowTemplateRef, parameters = {} } = spec.orchestration;
+  const defaults = new Map(declared?.map(each => [each.name, each.default]));
+  // Removing a value for which the pipeline has no parameter any more is no choice.
+  const written = [...indexValues({ spec }, isConnected)].filter(
+    ([name]) => !declared || defaults.has(name) || !parameters?.[name],
+  );
+  const chosen = written.filter(
+    ([name, value]) => value !== defaults.get(name),
+  );
+  const digests = [written, chosen].map(values =>
+    computeDigest([workflowTemplateRef.name, Object.fromEntries(values)]),
+  );
+  return [...new Set(digests.map(digest => digest.slice(-DIGEST_LENGTH)))];
 }
 
 function indexValues(

@@ -9,6 +9,7 @@ import type {
   AttemptHistory,
   KnownAttempt,
 } from '../../domain/workload/lineage';
+import { readScheduleAuthors } from '../../domain/workload/scheduleAuthors';
 import type { WorkloadSeals } from '../../domain/workload/seals/WorkloadSeals';
 import { applyRunChanges } from '../../domain/workload/spec';
 import type { ClusterStore } from '../../kube/ClusterStore';
@@ -64,6 +65,7 @@ export function readAttemptHistory(
       .sort((a, b) => b.attempt - a.attempt),
     createdAt: creationTimestamp,
     isConnected: getConnection(store, namespace) !== undefined,
+    scheduled: readScheduleAuthors(stored.metadata),
   };
 }
 

@@ -1,5 +1,6 @@
 import type { DecisionRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { mockCredentials } from '@backstage/backend-test-utils';
+import type { JsonObject } from '@backstage/types';
 import request from 'supertest';
 import type {
   ArgoNode,
@@ -38,8 +39,10 @@ export async function startJob({
   isSeenByArgo = true,
   /** Empty for a launch with kubectl. */
   launcher = 'ada',
+  config = {} as JsonObject,
 } = {}) {
   const api = await startApi({
+    config,
     policy: {
       engine: 'test',
       evaluate: async () => ({ verdict: 'allow', reasons: [] }),
@@ -84,7 +87,7 @@ export async function startJob({
 
   let calls = 0;
   const call = (
-    method: 'get' | 'post',
+    method: 'get' | 'post' | 'patch',
     url: string,
     body?: object,
     by = 'ada',
@@ -109,6 +112,12 @@ export async function startJob({
     call,
     launch: (name: string, parameters: Record<string, string>, isSeen = true) =>
       launchJob(context, { name, parameters, by: 'ada', isSeenByArgo: isSeen }),
+    /** For a workload that exists already. */
+    follow: (name: string) => launchJob(context, { name, isSeenByArgo: true }),
+    async removeUser(name: string) {
+      const user = await api.catalog.getEntityByRef(`user:default/${name}`);
+      if (user) user.metadata.name = `${name}-has-left`;
+    },
   };
 }
 
@@ -121,7 +130,7 @@ async function launchJob(
   }: {
     api: Awaited<ReturnType<typeof startApi>>;
     call(
-      method: 'get' | 'post',
+      method: 'get' | 'post' | 'patch',
       url: string,
       body?: object,
       by?: string,
@@ -131,7 +140,7 @@ async function launchJob(
   },
   options: {
     name: string;
-    parameters: object;
+    parameters?: object;
     by?: string;
     isSeenByArgo: boolean;
   },
@@ -251,7 +260,7 @@ async function launchJob(
   };
   if (options.by)
     await call('post', '/workloads', launch, options.by).expect(201);
-  else
+  else if (options.parameters)
     await store.createWorkload(
       {
         metadata: KEY,

@@ -1,6 +1,10 @@
 import type { BackstageCredentials } from '@backstage/backend-plugin-api';
 import type { Clock } from '../../../runtime/Clock';
-import { resolvePerson, type PersonServices } from './resolvePerson';
+import {
+  resolvePerson,
+  type Person,
+  type PersonServices,
+} from './resolvePerson';
 import { Roles, type RoleOptions } from './Roles';
 
 /** A request checks several permissions. But a long poll or a batch keeps its credentials, and must notice a change. */
@@ -38,6 +42,11 @@ export class RoleResolver {
       () => (lookup.until = 0),
     );
     return roles;
+  }
+
+  /** For a user who isn't the caller, such as a schedule's requester. */
+  forUser(person: Person): Roles {
+    return new Roles(person, this.#options);
   }
 
   /** A service that acts for a user counts as that user, so that listing it doesn't admit everybody who can use it. */

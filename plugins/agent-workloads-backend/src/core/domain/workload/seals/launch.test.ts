@@ -8,7 +8,7 @@ import {
   aWorkload,
   requesterOf,
 } from '../../../../testUtils';
-import { sealLaunch } from './launch';
+import { sealLaunch, type LaunchIdentity } from './launch';
 import {
   SPEC_DEFAULTS,
   getNonDefaultFields,
@@ -21,7 +21,7 @@ const CLUSTER = 'cluster-uid-1';
 const AT = '2026-11-23T12:00:00Z';
 const KEY = 'agent-workloads.io/requested-by';
 
-function launch(overrides: Partial<{ name: string; at: string }> = {}) {
+function launch(overrides: Partial<LaunchIdentity> = {}) {
   const { spec, metadata } = aWorkload();
   return sealLaunch(TEST_SEALER, {
     clusterUid: CLUSTER,
@@ -54,6 +54,16 @@ it('knows who launched through the portal', () => {
     kind: 'known',
     by: 'user:default/ada',
   });
+});
+
+it("refuses a run from which its schedule's authors were removed", () => {
+  const authors = {
+    'agent-workloads.io/schedule-authors': '{"authors":["x"]}',
+  };
+  const sealed = launch({ annotations: authors });
+  const metadata = { annotations: { ...authors, [KEY]: sealed } };
+  expect(kindOf(seen(sealed, { metadata }))).toBe('known');
+  expect(kindOf(seen(sealed))).toBe('forged');
 });
 
 it('still knows who launched the first attempt after the run was stopped', () => {

@@ -30,6 +30,7 @@ export interface LaunchIdentity {
   namespace: string;
   name: string;
   spec: AgentWorkloadSpec;
+  annotations?: Record<string, string>;
   by: string;
   /** ISO time of the launch. */
   at: string;
@@ -41,6 +42,8 @@ const toSealedContent = (launch: LaunchIdentity) => ({
   by: launch.by,
   at: launch.at,
   spec: computeSpecDigest(launch.spec),
+  // Removing it would let an author approve. If it is absent, the seal leaves it out.
+  scheduleAuthors: launch.annotations?.[ANNOTATIONS.scheduleAuthors],
 });
 
 const toSealScope = (
@@ -104,6 +107,7 @@ export function verifyLaunchRequester(
     namespace,
     name,
     spec: workload.spec,
+    annotations,
     ...annotation,
   };
   if (

@@ -2,30 +2,49 @@ import {
   ANNOTATIONS,
   type AgentWorkloadSchedule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { z } from 'zod';
 import { parseJson } from '../../parseJson';
 import type { SealScope, Sealer } from './Sealer';
 import { needsRetiredKey } from './needsRetiredKey';
 import { computeDigest } from '../../digest';
-import { isRecord } from '../../isRecord';
+import { authoredValuesSchema, type AuthoredValues } from '../scheduleAuthors';
 import { getNonDefaultFields } from '../spec';
 
-/** The user who last changed a schedule through the API, and when. */
+/** The user who last saved a schedule through the API. Changing only its timing doesn't count as saving it. */
 export interface ScheduleRequester {
   by: string;
+  /** When the schedule got this `generation`. */
   at: string;
+  /** The `metadata.generation` that the sealed write produces. */
+  generation: number;
+  /** Who chose its values, and then those that it had before. */
+  values: AuthoredValues[];
+  /** Set if it was saved with 0.8.0 or earlier, when launching needed no role. */
+  predatesRoles?: true;
 }
 
-/** A schedule change that is about to be written. A new schedule has no uid yet. */
-export interface ScheduleChangeIdentity extends ScheduleRequester {
-  clusterUid: string;
-  namespace: string;
-  name: string;
-  uid: string;
-  /** The `metadata.generation` that the write produces. */
-  generation: number;
-  spec: AgentWorkloadSchedule['spec'];
-  annotations?: Record<string, string>;
+/** The schedule that a seal is for. A new one has no uid yet. */
+export interface SealedSchedule extends Pick<AgentWorkloadSchedule, 'spec'> {
+  metadata: {
+    namespace: string;
+    name: string;
+    uid?: string;
+    annotations?: Record<string, string>;
+  };
 }
+
+/** An annotation without a version is from 0.8.0 or earlier. It has no authors, and its seal also covers the timing. */
+const VERSION = 2;
+const annotationSchema = z.object({
+  version: z.literal(VERSION).optional(),
+  by: z.string(),
+  at: z.string(),
+  generation: z.number(),
+  values: z.array(authoredValuesSchema).optional(),
+  predatesRoles: z.literal(true).optional(),
+  mac: z.string(),
+});
+type Annotation = z.infer<typeof annotationSchema>;
 
 /** Longest time between the seal and the creation of a schedule. Beyond that, the annotation is a copy. */
 const MAX_AGE_MS = 5 * 60_000;
@@ -54,75 +73,77 @@ export function computeScheduleDigest(
 }
 
 const toSealScope = (
-  change: Pick<ScheduleChangeIdentity, 'clusterUid' | 'namespace' | 'uid'>,
-): SealScope => ({
-  clusterUid: change.clusterUid,
-  namespace: change.namespace,
-  workloadUid: change.uid,
-});
+  clusterUid: string,
+  { namespace, uid = '' }: SealedSchedule['metadata'],
+): SealScope => ({ clusterUid, namespace, workloadUid: uid });
 
-const toSealedContent = (change: Omit<ScheduleChangeIdentity, 'uid'>) => ({
-  name: change.name,
-  generation: change.generation,
-  spec: computeScheduleDigest(change.spec),
+const toSealedContent = (
+  { metadata, spec }: SealedSchedule,
+  record: Omit<Annotation, 'mac'>,
+) => ({
+  ...record,
+  name: metadata.name,
+  spec: record.version
+    ? computeDigest(spec.workloadTemplate)
+    : computeScheduleDigest(spec),
   // It affects who approves, and changes without a new generation. If it is absent, the seal leaves it out.
-  pipelineDefaults: change.annotations?.[ANNOTATIONS.pipelineDefaults],
-  by: change.by,
-  at: change.at,
+  pipelineDefaults: metadata.annotations?.[ANNOTATIONS.pipelineDefaults],
 });
 
-/** Returns the annotation `requested-by` for a change through the API. It is written together with the spec. */
-export function sealScheduleRequester(
+/** The schedule with the annotation `requested-by`, which is written together with its spec. */
+export function sealSchedule<T extends SealedSchedule>(
   sealer: Sealer,
-  change: ScheduleChangeIdentity,
-): string {
-  const { by, at, generation } = change;
+  clusterUid: string,
+  schedule: T,
+  requester: ScheduleRequester,
+): T {
+  const { metadata } = schedule;
+  const record = { version: VERSION, ...requester } as const;
   const mac = sealer.seal(
     'schedule-requester',
-    toSealScope(change),
-    toSealedContent(change),
+    toSealScope(clusterUid, metadata),
+    toSealedContent(schedule, record),
   );
-  return JSON.stringify({ by, at, generation, mac });
+  const annotations = {
+    ...metadata.annotations,
+    [ANNOTATIONS.requestedBy]: JSON.stringify({ ...record, mac }),
+  };
+  return { ...schedule, metadata: { ...metadata, annotations } };
 }
 
 /**
- * Finds the requester of a schedule's workloads. Undefined if anybody changed the schedule outside the API since: each
- * change increments the generation.
+ * Finds the requester of a schedule's workloads. Undefined if somebody may have changed what it launches outside the API.
+ * Each change increments the generation, so the same workload one generation later proves that only the timing changed.
+ * Two generations later, somebody could have put an old workload and its seal back.
  */
 export function verifyScheduleRequester(
   sealer: Sealer,
   clusterUid: string,
-  { metadata, spec }: AgentWorkloadSchedule,
+  schedule: AgentWorkloadSchedule,
 ): ScheduleRequester | undefined {
-  const annotation = parseAnnotation(
-    metadata.annotations?.[ANNOTATIONS.requestedBy],
-  );
-  if (!annotation || annotation.generation !== metadata.generation)
-    return undefined;
-  const { namespace, name, uid, creationTimestamp } = metadata;
-  const { by, at, generation, mac } = annotation;
-  const content = toSealedContent({
-    clusterUid,
-    namespace,
-    name,
-    generation,
-    spec,
-    annotations: metadata.annotations,
-    by,
-    at,
-  });
-  const isValidFor = (sealedUid: string) =>
+  const annotation = parseAnnotation(schedule);
+  if (!annotation) return undefined;
+  const { metadata, spec } = schedule;
+  const { mac, ...record } = annotation;
+  const { version, by, at, generation, values = [], predatesRoles } = record;
+  const changes = (metadata.generation ?? FIRST_GENERATION) - generation;
+  if (changes !== 0 && changes !== 1) return undefined;
+  // Of the changes to an older seal's timing, only a suspension or a resumption can be undone to check it.
+  const sealedSpec = changes ? { ...spec, suspend: !spec.suspend } : spec;
+  const isValidFor = (uid: string) =>
     sealer.verify(
       'schedule-requester',
-      toSealScope({ clusterUid, namespace, uid: sealedUid }),
-      content,
+      toSealScope(clusterUid, { ...metadata, uid }),
+      toSealedContent({ metadata, spec: sealedSpec }, record),
       mac,
     );
-  const age = Math.abs(Date.parse(creationTimestamp) - Date.parse(at));
+  const age = Math.abs(Date.parse(metadata.creationTimestamp) - Date.parse(at));
   const isCreation = generation === FIRST_GENERATION && age <= MAX_AGE_MS;
-  return isValidFor(uid) || (isCreation && isValidFor(''))
-    ? { by, at }
-    : undefined;
+  if (!isValidFor(metadata.uid) && !(isCreation && isValidFor('')))
+    return undefined;
+  if (version) return { by, at, generation, values, predatesRoles };
+  const own = { digests: [], authors: [by] };
+  return { by, at, generation, values: [own], predatesRoles: true };
 }
 
 /** The schedule with the same requester under the current key. Undefined unless a retired key has sealed it. */
@@ -134,31 +155,19 @@ export function resealSchedule(
   const verify = (each: Sealer) =>
     verifyScheduleRequester(each, clusterUid, schedule);
   const requester = needsRetiredKey(sealer, verify) && verify(sealer);
-  if (!requester) return undefined;
-  const { metadata, spec } = schedule;
-  const annotations = {
-    ...metadata.annotations,
-    [ANNOTATIONS.requestedBy]: sealScheduleRequester(sealer, {
-      ...metadata,
-      ...requester,
-      clusterUid,
-      generation: metadata.generation ?? FIRST_GENERATION,
-      spec,
-    }),
-  };
-  return { ...schedule, metadata: { ...metadata, annotations } };
+  return requester
+    ? sealSchedule(sealer, clusterUid, schedule, requester)
+    : undefined;
 }
 
-function parseAnnotation(
-  text = '',
-): (ScheduleRequester & { generation: number; mac: string }) | undefined {
-  const parsed = parseJson(text);
-  if (!isRecord(parsed)) return undefined;
-  const { by, at, generation, mac } = parsed;
-  return typeof by === 'string' &&
-    typeof at === 'string' &&
-    typeof generation === 'number' &&
-    typeof mac === 'string'
-    ? { by, at, generation, mac }
-    : undefined;
+/** The earlier values of a schedule whose seal no longer fits. They need no seal, because they only add authors. */
+export function readUnverifiedValues(
+  schedule: SealedSchedule,
+): AuthoredValues[] {
+  return parseAnnotation(schedule)?.values ?? [];
+}
+
+function parseAnnotation({ metadata }: SealedSchedule): Annotation | undefined {
+  const text = metadata.annotations?.[ANNOTATIONS.requestedBy];
+  return annotationSchema.safeParse(parseJson(text)).data;
 }
