@@ -94,6 +94,7 @@ export const StopDialog = ({
         onChange={event => setReason(event.target.value)}
       />
       <div>{t('stop.effect')}</div>
+      {kind === 'pipeline' && <div>{t('stop.calls')}</div>}
       <div>{t('stop.argo')}</div>
     </ConfirmDialog>
   );

@@ -19,6 +19,7 @@ import { ReleaseDialog } from './ReleaseDialog';
 import { RefText } from '../shared/components/RefText';
 
 const MAX_SHOWN = 3;
+const MAX_CALLERS = 10;
 
 const useStyles = makeStyles(theme => ({
   notice: {
@@ -30,7 +31,7 @@ const useStyles = makeStyles(theme => ({
 
 /** Who stopped what and why, what is still running, and how or by whom it can be released. */
 export const StopNotice = ({ stop }: { stop: EmergencyStop }) => {
-  const { state, remainingPods, releasedBy, releasedAt } = stop;
+  const { state, callers = [], remainingPods, releasedBy, releasedAt } = stop;
   const t = useText();
   const classes = useStyles();
   const isReleased = state === 'Released';
@@ -68,6 +69,17 @@ export const StopNotice = ({ stop }: { stop: EmergencyStop }) => {
         )}
         {!isReleased && `${t('stop.holds')} ${t('stop.argo')}`}
       </div>
+      {callers.length > 0 && (
+        <div>
+          {t(
+            callers.length > MAX_CALLERS ? 'stop.manyCallers' : 'stop.callers',
+            {
+              names: callers.slice(0, MAX_CALLERS).join(', '),
+              number: String(callers.length - MAX_CALLERS),
+            },
+          )}
+        </div>
+      )}
       {isReleased && describe('released', releasedBy, releasedAt)}
       {notStopped.slice(0, MAX_SHOWN)}
       {notStopped.length > MAX_SHOWN && (

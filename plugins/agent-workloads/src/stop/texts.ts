@@ -17,6 +17,8 @@ export const stopMessages = {
   reasonHelp: 'Shown to everyone who is affected.',
   effect:
     'Unfinished runs are terminated immediately. Nothing can launch, be approved or execute until the stop is released. Runs at a gate keep waiting and can still be rejected, unless the gate has a duration. Clients are told to wait, even if their request is approved.',
+  calls:
+    'The stop also covers the runs in this namespace that may call the pipeline, for example with templateRef.',
   argo: 'Actions and template tasks that are already running are not stopped. Cancel such tasks on their own pages: Retry then checks their approval steps again. Runs that started outside Backstage aren’t ended either: the stop holds their approvals, but they can still be resumed in Argo.',
   scope: {
     everything: 'all runs',
@@ -30,6 +32,9 @@ export const stopMessages = {
   draining: 'Draining: not everything is confirmed to have ended.',
   pods_one: 'Draining: {{count}} pod remaining.',
   pods_other: 'Draining: {{count}} pods remaining.',
+  callers: 'The stop also covers what may call this pipeline: {{names}}.',
+  manyCallers:
+    'The stop also covers what may call this pipeline: {{names}} and {{number}} more.',
   notStopped: 'Couldn’t stop:',
   more: '{{number}} more',
   task: 'Open the task',

@@ -38,18 +38,18 @@ export const useStops = (): ServerQuery<EmergencyStopList> =>
   });
 
 export const covers = (
-  scope: EmergencyStop['scope'],
+  { scope, callers = [] }: EmergencyStop,
   target: StopTarget,
 ): boolean =>
   (!scope.cluster || scope.cluster === target.cluster) &&
   (!scope.namespace || scope.namespace === target.namespace) &&
-  (!scope.pipeline || scope.pipeline === target.pipeline?.name);
+  (!scope.pipeline ||
+    [scope.pipeline, ...callers].some(name => name === target.pipeline?.name));
 
 /** The stops in force for a target, or all of them. None if they can't be loaded: the backend enforces them anyway. */
 export const useActiveStops = (target?: StopTarget): EmergencyStop[] =>
   (useStops().data?.items ?? []).filter(
-    ({ state, scope }) =>
-      state !== 'Released' && (!target || covers(scope, target)),
+    stop => stop.state !== 'Released' && (!target || covers(stop, target)),
   );
 
 /** One page of the runs that a stop ended. They and its held approvals reload when the stop changes. */

@@ -7,10 +7,9 @@ import type {
 } from './admission';
 import type { StopRegistry } from '../kube/StopRegistry';
 import { getErrorMessage } from '../domain/text';
-import { mayHaveHeld } from '../domain/workload/storedStops';
 import { recheckApproval, type RecheckPorts } from './recheckApproval';
 
-type Stops = Pick<StopRegistry, 'read' | 'getCached' | 'list'>;
+type Stops = Pick<StopRegistry, 'read' | 'getCached' | 'mayHaveHeld'>;
 
 type Check = (request: AdmissionRequest) => Promise<Denial | undefined>;
 
@@ -94,7 +93,7 @@ async function checkWaitedApprovals(
   const approvals = 'approvals' in request ? request.approvals : [];
   const waited = approvals.flatMap(({ gate, actionRecords }) => {
     if (gate.resolution?.state !== 'Approved') return [];
-    const wasHeld = mayHaveHeld(stops.list(), target, gate.resolution.at);
+    const wasHeld = stops.mayHaveHeld(target, gate.resolution.at);
     return wasHeld || operation === 'continue'
       ? { gate, actionRecords, wasHeld }
       : [];

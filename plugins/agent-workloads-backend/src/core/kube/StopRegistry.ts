@@ -6,17 +6,22 @@ import type { StopState } from '../domain/workload/stop';
 import type { ClusterStore } from './ClusterStore';
 import { onlyWaitsAtGates } from '../domain/workload/urgency';
 import { getCachedWorkflow } from './getCachedWorkflow';
+import { listTargetCalls } from './listTargetCalls';
 import type { Lane } from '../runtime/WorkQueue';
 import { repeat } from '../runtime/repeat';
 import type { Service } from '../runtime/Service';
 import { StopLease } from './StopLease';
 import {
   covers,
+  describeCall,
   describeStop,
+  followCluster,
+  mayHaveHeld,
   mergeStops,
   toStopTarget,
   type StopTarget,
   type StoredStop,
+  type TargetCalls,
 } from '../domain/workload/storedStops';
 import type { Clock } from '../runtime/Clock';
 import type { LeaseNote } from './KubeLeaseNote';
@@ -60,9 +65,21 @@ export class StopRegistry {
     this.#stopTimers.forEach(stop => stop());
   }
 
-  list(added: readonly StoredStop[] = []): StoredStop[] {
-    const copies = this.leases.flatMap(({ copy }) => copy?.stops ?? []);
-    return mergeStops([...copies, ...added]);
+  /** The stops, with today's names of their clusters. */
+  list(): StoredStop[] {
+    const uids = this.#listClusterUids();
+    return this.#merge([]).map(stop => followCluster(stop, uids));
+  }
+
+  covers(stop: StoredStop, target: StopTarget): boolean {
+    return covers(stop, target, this.#createCallReader(target));
+  }
+
+  /** True if a stop may have held an approval of the target that was given at this time. */
+  mayHaveHeld(target: StopTarget, approvedAt: string): boolean {
+    const listCalls = this.#createCallReader(target);
+    const coversTarget = (stop: StoredStop) => covers(stop, target, listCalls);
+    return mayHaveHeld(this.list(), coversTarget, approvedAt);
   }
 
   /** Any cluster that answers has all stops, so one request is enough. */
@@ -94,12 +111,15 @@ export class StopRegistry {
   async getCached(target: StopTarget): Promise<StopState> {
     const lease = this.#findLease(target.cluster);
     const copy = lease?.copy ?? (await lease?.read());
-    const stops = this.list().filter(stop => covers(stop, target));
+    const listCalls = this.#createCallReader(target);
+    const stops = this.list().filter(stop => covers(stop, target, listCalls));
+    const describe = (stop: StoredStop) =>
+      describeStop(stop) + describeCall(stop, target, listCalls);
     const active = stops.find(({ releasedAt }) => !releasedAt);
     return {
-      periods: stops.map(stop => ({ ...stop, message: describeStop(stop) })),
+      periods: stops.map(stop => ({ ...stop, message: describe(stop) })),
       blocker: active
-        ? `${describeStop(active)}. Nothing starts until it is released`
+        ? `${describe(active)}. Nothing starts until it is released`
         : copy?.problem,
     };
   }
@@ -142,7 +162,7 @@ export class StopRegistry {
       for (const workload of new Set([...running, ...open])) {
         const target = toStopTarget(store.name, workload);
         const mustEnd =
-          active.some(stop => covers(stop, target)) &&
+          active.some(stop => this.covers(stop, target)) &&
           !onlyWaitsAtGates(workload, getCachedWorkflow(store, workload));
         wake(workload.metadata, mustEnd ? 'normal' : 'low');
       }
@@ -165,13 +185,41 @@ export class StopRegistry {
     replacesInvalid = false,
   ): Promise<void> {
     try {
-      await lease.update(stored => this.list([...stored, ...added]), {
+      await lease.update(stored => this.#merge([...stored, ...added]), {
         replacesInvalid,
         reseals: this.#ledClusters.has(lease.store.name),
       });
     } finally {
       this.#listeners.forEach(listener => listener());
     }
+  }
+
+  /** The stops as they are stored. Their scopes keep the old names, or replicas with different configs would undo each other's writes. */
+  #merge(added: readonly StoredStop[]): StoredStop[] {
+    const copies = this.leases.flatMap(({ copy }) => copy?.stops ?? []);
+    const uids = this.#listClusterUids();
+    return mergeStops([...copies, ...added]).map(stop => {
+      const clusterUid = stop.clusterUid ?? uids.get(stop.scope.cluster ?? '');
+      return clusterUid ? { ...stop, clusterUid } : stop;
+    });
+  }
+
+  #listClusterUids(): Map<string, string | undefined> {
+    return new Map(
+      this.leases.map(({ store, copy }) => [
+        store.name,
+        // A Lease can be read only once its cluster is identified.
+        copy && store.clusterUid,
+      ]),
+    );
+  }
+
+  /** Reads the templates at most once, and only for a stop of another pipeline in the target's namespace. */
+  #createCallReader(target: StopTarget): () => TargetCalls {
+    const store = this.#findLease(target.cluster)?.store;
+    let calls: TargetCalls | undefined;
+    return () =>
+      (calls ??= store ? listTargetCalls(store, target) : { names: [] });
   }
 
   #findLease(cluster: string): StopLease | undefined {

@@ -1,11 +1,11 @@
-import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Workflow } from '../domain/argo/types';
+import type { Stoppable } from '../domain/workload/storedStops';
 import type { ClusterStore } from './ClusterStore';
 
 /** The Workflow that the workload names, if a cache has it. */
 export function getCachedWorkflow(
   store: ClusterStore,
-  { metadata: { namespace }, spec, status }: AgentWorkload,
+  { metadata: { namespace }, spec, status }: Stoppable,
 ): Workflow | undefined {
   const { workflowRef } = spec.orchestration;
   const ref = workflowRef ?? status?.argoWorkflow;

@@ -61,6 +61,8 @@ export async function applyEffect(
       return createRun(ports, effect, context);
     case 'resolveGate':
       return resolveGate(ports, effect, context);
+    case 'storeTemplates':
+      return storeTemplates(ports, effect);
     case 'startRetry':
       return startSuspendedRun(ports, observed);
     case 'startActions':
@@ -177,6 +179,28 @@ async function resolveGate(
   } catch (error) {
     if (!hasErrorName(error, 'NotImplementedError')) throw error;
     return createProblem('NodesOutOfReach', stringifyError(error));
+  }
+}
+
+async function storeTemplates(
+  { store }: ReconcilerPorts,
+  { workflow, patch }: Extract<Effect, { type: 'storeTemplates' }>,
+): Promise<Problem | undefined> {
+  try {
+    await store.patchWorkflow(workflow, patch);
+    return undefined;
+  } catch (error) {
+    if (
+      !hasErrorName(error, 'InputError') &&
+      !(error instanceof ForwardedError)
+    )
+      throw error;
+    return createProblem(
+      'TemplatesNotStored',
+      `The gate can't open, because the cluster refused the copies of the templates that the run calls: ${stringifyError(
+        error,
+      )}`,
+    );
   }
 }
 

@@ -3,6 +3,7 @@ import type { ReconcilerPorts } from './ports';
 import type { ObservedWorkload } from '../domain/workload/observed';
 import {
   type ObservedGate,
+  isNodeRunning,
   isOpenGate,
   type OpeningGate,
   type OpenGate,
@@ -27,6 +28,7 @@ import { findBoundFileProblem } from '../storage/runFiles/boundFiles';
 import { getErrorMessage } from '../domain/text';
 import { isInExitHandler } from '../domain/argo/nodes/locateNode';
 import { describeConnectionChange } from '../domain/run/runKind';
+import { findCopiesToStore } from '../domain/workload/gates/findCopiesToStore';
 import { askAgainIfChanged } from './askAgainIfChanged';
 import { describeReadOnly } from '../domain/pipeline/connected/readOnly';
 
@@ -42,13 +44,20 @@ export function observeGates(
   observed: ObservedWorkload,
   signal: AbortSignal,
 ): Promise<ObservedGate[]> {
+  const { patch, problem } = findCopiesToStore(observed) ?? {};
   return mapGates(observed, signal, async (gate, context) => {
-    if (gate.state === 'opening')
-      return {
-        ...gate,
-        evidence: await readOpeningEvidence(ports, context, gate),
-      };
+    const needsCopies = isNodeRunning(gate) && !isEndingEarly(context);
+    if (gate.state === 'opening') {
+      if (needsCopies && patch) return gate;
+      const evidence =
+        needsCopies && problem
+          ? toOpeningProblem(ports, context, gate, new Error(problem))
+          : await readOpeningEvidence(ports, context, gate);
+      return { ...gate, evidence };
+    }
     if (!isOpenGate(gate)) return gate;
+    if (needsCopies && problem)
+      return { ...gate, check: { kind: 'invalid', problem } };
     if (outlastsStop(context, gate)) {
       if (observed.stop) return { ...gate, check: STOPPED_IN_BACKSTAGE };
     } else if (isEndingEarly(context)) return gate;

@@ -7,10 +7,7 @@ import {
   getNextMinute,
   getScheduledTime,
 } from '../../core/domain/workload/launch/scheduledNames';
-import {
-  mayHaveHeld,
-  toStopTarget,
-} from '../../core/domain/workload/storedStops';
+import { toStopTarget } from '../../core/domain/workload/storedStops';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { listOwnedWorkflows } from '../../core/reconciler/findRun';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
@@ -97,7 +94,7 @@ async function isHeld(
   const mayBeHeld =
     isRequestId(name) &&
     workload.status?.phase === 'Completed' &&
-    mayHaveHeld(stops.list(), target, creationTimestamp);
+    stops.mayHaveHeld(target, creationTimestamp);
   if (!mayBeHeld) return false;
   const approval = await getApprovalOfWorkload(
     context,

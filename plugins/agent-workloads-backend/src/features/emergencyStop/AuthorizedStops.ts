@@ -326,18 +326,20 @@ export class AuthorizedStops {
   }
 
   async #toView(stop: StoredStop, caller: StopCaller): Promise<EmergencyStop> {
+    const { clusterUid: _uid, formerCluster: _former, ...shown } = stop;
     if (stop.releasedAt)
-      return { ...stop, state: 'Released', notStopped: [], canRelease: false };
+      return { ...shown, state: 'Released', notStopped: [], canRelease: false };
     const now = this.#options.clock.now().getTime();
     let work = this.#work.get(stop.id);
     if (!work || now - work.at >= REMAINING_WORK_TTL_MS)
       work = { at: now, found: findRemainingWork(this.#options, stop) };
     this.#work.set(stop.id, work);
-    const { isDraining, pods, notStopped } = await work.found;
+    const { isDraining, pods, notStopped, callers } = await work.found;
     const { person, readable, stoppable } = caller;
     const releaseRefusal = getReleaseCheck(stoppable, stop).findRefusal();
     return {
-      ...stop,
+      ...shown,
+      ...(callers.length > 0 && { callers }),
       state: isDraining ? 'Draining' : 'Stopped',
       remainingPods: pods?.filter(pod => readable.includes(pod)).length,
       notStopped: notStopped.flatMap(({ resource, ...item }) =>

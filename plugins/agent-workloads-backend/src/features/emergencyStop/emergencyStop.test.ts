@@ -64,7 +64,7 @@ it('terminates runs, drains until their pods are gone, and restarts nothing', as
   ).toEqual(['emergency-stop', 'emergency-stop', 'emergency-stop-release']);
 });
 
-it("doesn't show a stop as effective after its cluster was renamed", async () => {
+it("doesn't show a stop as effective if no configured cluster is its own", async () => {
   const portal = await start();
   await portal.api.services.stops.save({
     id: 'earlier',

@@ -7,7 +7,6 @@ import { describeReadOnly } from '../../core/domain/pipeline/connected/readOnly'
 import { getErrorMessage, truncate } from '../../core/domain/text';
 import { isExternalRun } from '../../core/domain/workload/externalRun';
 import {
-  covers,
   type StoredStop,
   toStopTarget,
 } from '../../core/domain/workload/storedStops';
@@ -19,6 +18,7 @@ import { wasStartedByOperator } from '../../core/reconciler/wasStartedByOperator
 import { mapLimited } from '../../core/storage/runFiles/mapLimited';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { isProgressing } from './isProgressing';
+import { listCallers } from './listCallers';
 import { listDisconnectedRuns } from './listDisconnectedRuns';
 
 const MAX_CONCURRENT_POD_LISTS = 8;
@@ -38,6 +38,7 @@ export interface RemainingWork {
   /** The workload of each pod that hasn't ended. Absent if unknown. */
   pods?: WorkloadResource[];
   notStopped: NotStopped[];
+  callers: string[];
 }
 
 /** What still runs under a stop. */
@@ -85,11 +86,12 @@ export async function findRemainingWork(
       workloads.some(hasActiveRun) || pods.length > 0 || notStopped.length > 0,
     ...(areAllPodsKnown && { pods }),
     notStopped,
+    callers: listCallers(options.registry, stop),
   };
 }
 
 export function listCoveredWorkloads(
-  { clusterClients, liveWorkloads }: RemainingWorkOptions,
+  { clusterClients, liveWorkloads, registry }: RemainingWorkOptions,
   stop: StoredStop,
 ): LiveWorkload[] {
   return clusterClients.flatMap(({ store }) =>
@@ -97,24 +99,24 @@ export function listCoveredWorkloads(
       .list(stop.scope.namespace)
       .map(workload => liveWorkloads.getSnapshot(store, workload))
       .filter(({ workload }) =>
-        covers(stop, toStopTarget(store.name, workload)),
+        registry.covers(stop, toStopTarget(store.name, workload)),
       ),
   );
 }
 
 /** The actions that began before the stop. Backstage can't interrupt an action, and only users can cancel a task. */
 export async function listRunningActions(
-  { execution, liveWorkloads }: RemainingWorkOptions,
+  { execution, liveWorkloads, registry }: RemainingWorkOptions,
   stop: StoredStop,
 ): Promise<NotStopped[]> {
   const running = await execution.actionStore.listRunning();
   return running.flatMap(({ title, task, ...ref }) => {
     const snapshot = liveWorkloads.find(ref);
+    // The pipeline of a deleted workload is unknown.
     const target = snapshot
       ? toStopTarget(ref.cluster, snapshot.workload)
-      : ref;
-    // The pipeline of a deleted workload is unknown.
-    if (!covers(stop, { pipeline: stop.scope.pipeline, ...target })) return [];
+      : { ...ref, pipeline: stop.scope.pipeline ?? '' };
+    if (!registry.covers(stop, target)) return [];
     const action = `“${truncate(title, 120)}” of the run ${ref.name}`;
     const resource = snapshot?.resource ?? ref;
     return task
@@ -155,7 +157,7 @@ function listUnconfirmedClusters(
   if (leases.length === 0)
     return [
       {
-        message: `This stop has no effect, because the config no longer has a cluster "${scope.cluster}". If you have renamed the cluster, start a new stop`,
+        message: `This stop has no effect, because the config no longer has a cluster "${scope.cluster}". If another cluster has replaced it, start a new stop there`,
       },
     ];
   return leases.flatMap(lease => {

@@ -122,7 +122,7 @@ export async function revokeHeldApprovals(
  */
 function selectHeld(
   db: Knex,
-  { scope }: StoredStop,
+  { scope, formerCluster }: StoredStop,
   { received, filter }: { received?: boolean; filter?: HistoryFilter },
 ): Knex.QueryBuilder {
   const requests = db('requests')
@@ -137,7 +137,9 @@ function selectHeld(
   const query = db('attempts')
     .where({ attempt: 1, phase: 'Completed' })
     .whereExists(requests);
-  for (const column of ['cluster', 'namespace', 'pipeline'] as const)
+  if (scope.cluster)
+    query.whereIn('cluster', [scope.cluster, formerCluster ?? scope.cluster]);
+  for (const column of ['namespace', 'pipeline'] as const)
     if (scope[column] !== undefined) query.where(column, scope[column]);
   if (filter) applyFilter(query, filter);
   return query;

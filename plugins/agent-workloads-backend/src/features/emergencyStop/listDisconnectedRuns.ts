@@ -1,10 +1,7 @@
 import { toArchivedResource } from '../../core/api/workloads/WorkloadSnapshot';
 import type { WorkloadResource } from '../../core/api/permissions/resource';
 import { isExternalRun } from '../../core/domain/workload/externalRun';
-import {
-  covers,
-  type StoredStop,
-} from '../../core/domain/workload/storedStops';
+import type { StoredStop } from '../../core/domain/workload/storedStops';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 
 /**
@@ -13,22 +10,21 @@ import type { CoreServices } from '../../core/wiring/createCoreServices';
  */
 export async function listDisconnectedRuns(
   { clusterClients, history }: Pick<CoreServices, 'clusterClients' | 'history'>,
-  stop: StoredStop,
+  { scope }: StoredStop,
 ): Promise<Array<{ resource: WorkloadResource; message: string }>> {
   const found = [];
   for (const { store } of clusterClients) {
-    if (store.patterns.length === 0) continue;
     const { name: cluster } = store;
+    if (store.patterns.length === 0) continue;
+    if ((scope.cluster ?? cluster) !== cluster) continue;
     for (const workload of await history.listUnfinishedNames(cluster)) {
       const { namespace, name } = workload;
+      if ((scope.namespace ?? namespace) !== namespace) continue;
       const { kind, pattern } = store.resolve(namespace, []);
       if (kind === 'connected' || !pattern) continue;
       const records = await history.listUnfinished({ cluster, workload });
-      const record = records.find(
-        each =>
-          !isExternalRun(each) &&
-          covers(stop, { cluster, namespace, pipeline: each.pipeline.name }),
-      );
+      // Nothing says which templates such a run calls, so a stop of any pipeline may concern it.
+      const record = records.find(each => !isExternalRun(each));
       if (!record) continue;
       const reason =
         kind === 'unknown'

@@ -1,4 +1,5 @@
 import { NO_DEADLINE } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { aTemplate } from '../../testUtils';
 import {
   RISK,
   START_RULE,
@@ -170,6 +171,11 @@ it('holds a run that calls the template', async () => {
       ],
     },
   });
+  job.store.put({
+    ...aTemplate({ metadata: { name: 'restore' } }),
+    spec: { templates: [{ name: 'main', container: { image: 'a' } }] },
+  });
+  await job.settle();
   expect(job.waiting()?.terms.rules).toMatchObject([
     { reason: 'a step after the gate calls restore' },
   ]);

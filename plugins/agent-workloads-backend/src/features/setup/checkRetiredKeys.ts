@@ -9,7 +9,7 @@ import { needsRetiredKey } from '../../core/domain/workload/seals/needsRetiredKe
 import { resealSchedule } from '../../core/domain/workload/seals/schedule';
 import type { Sealer } from '../../core/domain/workload/seals/Sealer';
 import { createWorkloadSeals } from '../../core/domain/workload/seals/WorkloadSeals';
-import { covers, toStopTarget } from '../../core/domain/workload/storedStops';
+import { toStopTarget } from '../../core/domain/workload/storedStops';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { listOwnedWorkflows } from '../../core/reconciler/findRun';
 import { toQueueKey } from '../../core/reconciler/queueKeys';
@@ -62,7 +62,7 @@ async function listDependents(
   const isHeld = (workload: AgentWorkload) =>
     isRequestId(workload.metadata.name) &&
     workload.status?.phase === 'Completed' &&
-    active.some(stop => covers(stop, toStopTarget(store.name, workload)));
+    active.some(stop => stops.covers(stop, toStopTarget(store.name, workload)));
   return [
     ...(copy?.hasRetiredSeal ? ['the emergency stops'] : []),
     ...schedules.cache

@@ -99,7 +99,7 @@ function Changes(props: {
     ({ cluster, namespace, pipeline, form }) =>
       !pipeline &&
       !form?.pullRequest &&
-      stops.some(({ scope }) => covers(scope, { cluster, namespace })),
+      stops.some(stop => covers(stop, { cluster, namespace })),
   );
   if (ready.length === 0)
     return (

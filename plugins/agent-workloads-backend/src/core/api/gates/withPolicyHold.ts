@@ -4,7 +4,7 @@ import {
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getErrorMessage } from '../../domain/text';
-import { mayHaveHeld, toStopTarget } from '../../domain/workload/storedStops';
+import { toStopTarget } from '../../domain/workload/storedStops';
 import { getRunFiles, type ReadContext } from '../artifacts/readArtifacts';
 import { loadAttempt } from '../workloads/readWorkloads';
 
@@ -49,7 +49,7 @@ async function findHold(
   const hasWaited = gateHistory.some(
     ({ outcome, openedAt }) =>
       outcome?.state === 'Approved' &&
-      mayHaveHeld(context.stops.list(), target, openedAt),
+      context.stops.mayHaveHeld(target, openedAt),
   );
   if (!hasWaited) return undefined;
   const snapshot = await loadAttempt(context, ref);

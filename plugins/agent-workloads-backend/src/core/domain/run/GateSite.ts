@@ -10,7 +10,8 @@ import { listStepsBefore, type RunTrace } from './runTrace';
 import { locateNode, isInExitHandler } from '../argo/nodes/locateNode';
 import { listSuppliedOutputs } from '../pipeline/connected/isGateStep';
 import { listCalls } from '../argo/templates/calls';
-import { mayCallAnyTemplate } from '../argo/templates/mayCallAnyTemplate';
+import { listValidParameters } from '../argo/nodes/valueSources';
+import { listRunCalls, type RunCalls } from './calls/listRunCalls';
 import { type TemplateLookup } from '../argo/templates/resolveTemplate';
 import { type Connection } from '../pipeline/connected/Connection';
 import {
@@ -39,8 +40,10 @@ export interface GateSite {
   /** The other WorkflowTemplates that the run enters at such a group, or that can't be read. */
   enteredInside: Array<{ name: string; steps?: string[] }>;
   listReleased(): ReleasedSteps;
-  /** True if the run computes a template's name, so that steps which can't be listed may call any WorkflowTemplate. */
-  hasComputedCall: boolean;
+  /** What the whole run may call. It stands in for the released steps that can't be listed. */
+  listCalls(): RunCalls;
+  /** The run's parameters that have a value, but which its template reads from a ConfigMap. */
+  overridable: string[];
   /** The outputs and answers of the steps before the gate, which later steps may use instead of an input. */
   earlierOutputs: ArgoParameter[];
 }
@@ -53,7 +56,8 @@ export function readGateSite(
 ): GateSite {
   const { trace, lookup, connection } = context;
   const gate = nodes[nodeId];
-  if (gate && isStartGate(nodeId)) return readStartSite(workflow, nodes, gate);
+  if (gate && isStartGate(nodeId))
+    return readStartSite(workflow, nodes, gate, lookup);
   const { template, calls } = gate ? locateNode(workflow, nodes, gate) : {};
   // Unlike the tasks, the nodes name a template that was chosen at run time.
   const path = new Set(gate ? [gate] : []);
@@ -81,17 +85,25 @@ export function readGateSite(
             connection,
           })
         : { steps: [], isComplete: false },
-    hasComputedCall: hasComputedCall(workflow),
+    listCalls: () => listRunCalls(workflow, lookup),
+    overridable: listOverridable(workflow, getEffectiveSpec(workflow)),
     earlierOutputs: listStepsBefore(trace, nodeId).flatMap(
       ({ outputs }) => outputs?.items ?? [],
     ),
   };
 }
 
-function hasComputedCall(workflow: Workflow): boolean {
-  return mayCallAnyTemplate(
-    getEffectiveSpec(workflow),
-    Object.values(workflow.status?.storedTemplates ?? {}),
+function listOverridable(
+  workflow: Workflow,
+  ...specs: Array<ArgoWorkflowSpec | undefined>
+): string[] {
+  const listParameters = (spec: ArgoWorkflowSpec | undefined) =>
+    listValidParameters(spec?.arguments?.parameters);
+  const sourced = specs
+    .flatMap(listParameters)
+    .flatMap(({ name, valueFrom }) => (valueFrom?.configMapKeyRef ? name : []));
+  return listParameters(getEffectiveSpec(workflow)).flatMap(({ name, value }) =>
+    value !== undefined && sourced.includes(name) ? name : [],
   );
 }
 
@@ -176,8 +188,9 @@ export function readStartSite(
   workflow: Workflow,
   nodes: Readonly<Record<string, ArgoNode>>,
   gate: ArgoNode,
+  lookup: TemplateLookup,
 ): GateSite {
-  const own = workflow.spec.workflowTemplateRef?.name;
+  const { name: own, clusterScope } = workflow.spec.workflowTemplateRef ?? {};
   return {
     templates: own === undefined ? [] : [own],
     steps: [],
@@ -187,7 +200,13 @@ export function readStartSite(
     startsInside: false,
     enteredInside: [],
     listReleased: () => listRunSteps(workflow, nodes, gate),
-    hasComputedCall: hasComputedCall(workflow),
+    listCalls: () => listRunCalls(workflow, lookup),
+    // Argo 3.7 and later drop the ConfigMap from their copy. The gate must still name the rule that has held the launch.
+    overridable: listOverridable(
+      workflow,
+      getEffectiveSpec(workflow),
+      own === undefined ? undefined : lookup(own, clusterScope === true)?.spec,
+    ),
     earlierOutputs: [],
   };
 }

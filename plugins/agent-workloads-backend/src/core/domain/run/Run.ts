@@ -11,6 +11,7 @@ import type { NetworkAccess } from './networkAccess';
 import type { RunArtifact } from './RunArtifact';
 import type { SuspendDetails } from './suspend/describeSuspendNodes';
 import type { GateSite } from './GateSite';
+import type { MissingCopies } from './calls/templateCopies';
 import type { NodeScope } from '../argo/nodes/listScopes';
 import type { RunTrace } from './runTrace';
 import type { RunParameter } from './runParameters';
@@ -67,6 +68,7 @@ export interface Run extends RunState {
   /** All suspend nodes, by ID. */
   suspends: ReadonlyMap<string, SuspendDetails>;
   readGateSite(nodeId: string, lookup: TemplateLookup): GateSite;
+  findMissingCopies(lookup: TemplateLookup): MissingCopies;
   listTimedWaits(): ArgoNode[];
   inheritedRetries?: InheritedRetries;
   /** Names of the files that the steps read, see `listMountedFiles`. */

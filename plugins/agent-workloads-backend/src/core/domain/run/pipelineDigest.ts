@@ -3,6 +3,7 @@ import type { ArgoWorkflowSpec, Workflow } from '../argo/types';
 import { computeDigest } from '../digest';
 import { isRecord } from '../isRecord';
 import { omitStepTitle } from '../pipeline/stepTitle';
+import { readCopyDigests } from './calls/templateCopies';
 import type { RunKind } from './runKind';
 import { isAwaitingStart } from './start/suspension';
 import { isStartGate } from './start/startGateId';
@@ -56,10 +57,12 @@ function computeConnectedDigest(workflow: Workflow): string {
   return digest;
 }
 
-function getDigestInput({
-  spec,
-  status,
-}: Workflow): Record<'spec' | 'stored' | 'templates', object> {
+function getDigestInput(
+  workflow: Workflow,
+): Record<'spec' | 'stored' | 'templates', object> {
+  const { spec, status } = workflow;
+  // Only a start gate covers the backend's copies, so no other run can hide an edit behind their annotation.
+  const copies = isAwaitingStart(workflow) ? readCopyDigests(workflow) : {};
   return {
     spec: omitControlFields(omitTitles(spec)),
     stored: omitControlFields(
@@ -68,7 +71,7 @@ function getDigestInput({
     templates: Object.fromEntries(
       Object.entries(status?.storedTemplates ?? {}).map(([key, template]) => [
         key,
-        omitStepTitle(template),
+        copies[key] ?? omitStepTitle(template),
       ]),
     ),
   };

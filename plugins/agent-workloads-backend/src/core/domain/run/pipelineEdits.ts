@@ -18,6 +18,7 @@ import {
 } from '../pipeline/sharedFields';
 import { omitStepTitle } from '../pipeline/stepTitle';
 import type { TemplateLookup } from '../argo/templates/resolveTemplate';
+import { withPodMetadata } from '../argo/templates/withPodMetadata';
 
 /** One difference between today's templates and the copies that Argo stored for a run. */
 export type PipelineEdit =
@@ -153,21 +154,6 @@ function compareTemplates(
   return versions.every(each => !each || (each.container ?? each.script))
     ? [{ kind: 'step', source, template }]
     : [{ kind: 'other' }];
-}
-
-/** Argo stores a referenced template with the `podMetadata` of its WorkflowTemplate. */
-function withPodMetadata(
-  template: ArgoTemplate,
-  { spec }: WorkflowTemplate,
-): ArgoTemplate {
-  const [shared, own] = [spec.podMetadata, template.metadata].map(Object);
-  return {
-    ...template,
-    metadata: {
-      labels: { ...shared.labels, ...own.labels },
-      annotations: { ...shared.annotations, ...own.annotations },
-    },
-  };
 }
 
 /** As numbers, because Argo rewrites quantities. */

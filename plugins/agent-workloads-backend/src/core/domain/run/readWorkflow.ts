@@ -17,6 +17,7 @@ import { isLogArtifact } from './stepLog';
 import type { Connection } from '../pipeline/connected/Connection';
 import { describeSuspendNodes } from './suspend/describeSuspendNodes';
 import type { Pauses } from './suspend/trackPauses';
+import { findMissingCopies } from './calls/templateCopies';
 import { readGateSite } from './GateSite';
 import { listTimedWaits } from '../argo/nodes/listTimedWaits';
 import { getRunDeadline, getEffectiveSpec } from '../argo/effectiveSpec';
@@ -167,6 +168,7 @@ export function readWorkflow(
         lookup,
         connection: context.connection,
       }),
+    findMissingCopies: lookup => findMissingCopies(workflow, lookup),
     listTimedWaits: () => listTimedWaits(workflow, nodes),
     inheritedRetries:
       kind.enforcesLimits && !wasAccepted

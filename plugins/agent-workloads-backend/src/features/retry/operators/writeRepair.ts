@@ -66,6 +66,7 @@ export function toRepairTarget(
     cluster: store.name,
     namespace,
     pipeline: getPipelineName(workflow),
+    workflow,
   };
 }
 

@@ -102,11 +102,12 @@ export function findNodeTemplate(
   )?.template;
 }
 
-function toScope({ name, clusterScope }: TemplateRef): string {
+/** Argo's `templateScope` for the templates of a WorkflowTemplate. */
+export function toScope({ name, clusterScope }: TemplateRef): string {
   return `${clusterScope ? 'cluster' : 'namespaced'}/${name}`;
 }
 
-function readInline(inline: object): ArgoTemplate {
+export function readInline(inline: object): ArgoTemplate {
   const template = inlineTemplates.get(inline) ?? { name: '', ...inline };
   inlineTemplates.set(inline, template);
   return template;

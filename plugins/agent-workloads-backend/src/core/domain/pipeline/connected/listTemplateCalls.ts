@@ -1,68 +1,38 @@
 import type { Connection } from './Connection';
 import { isGateStep } from './isGateStep';
-import type {
-  ArgoTask,
-  ArgoTemplate,
-  WorkflowTemplate,
-} from '../../argo/types';
+import type { ArgoTemplate, WorkflowTemplate } from '../../argo/types';
 import {
   type TemplateLookup,
   createManifestSource,
-  resolveTemplate,
 } from '../../argo/templates/resolveTemplate';
-import { listCalls, listHookCalls } from '../../argo/templates/calls';
+import { walkCalls, type WalkedCall } from '../../argo/templates/walkCalls';
 
-/** A place where a template is run: the entrypoint, a task or a hook. */
-export interface ReachableCall {
-  task: ArgoTask;
-  /** Undefined for the entrypoint and the handlers of the whole run. */
-  caller?: ArgoTemplate;
-  /** Undefined if the template is chosen at run time, or can't be found. */
-  callee?: ArgoTemplate;
+export interface ReachableCall extends WalkedCall {
   isGate: boolean;
 }
 
-/**
- * Lists the calls that a run of a connected namespace may reach. Unlike `walkPipeline`, it refuses nothing, and reads
- * each template once however often it is called, so it needs no limit on tasks.
- */
+/** Lists the calls of a connected namespace's template, and marks its gates. Unlike `walkPipeline`, it refuses nothing. */
 export function listTemplateCalls(
   connection: Connection,
   pipeline: WorkflowTemplate,
   lookup: TemplateLookup,
 ): ReachableCall[] {
-  const { spec, metadata } = pipeline;
-  const calls: ReachableCall[] = [];
-  const owners = new Map<ArgoTemplate, WorkflowTemplate>();
-  const source = createManifestSource(lookup);
-  const add = (
-    task: ArgoTask,
-    from: WorkflowTemplate,
-    caller?: ArgoTemplate,
-  ) => {
-    const found = resolveTemplate(task, from, source);
-    const callee =
-      found && task.inline
-        ? { ...found.template, name: task.name }
-        : found?.template;
-    const isGate =
+  return walkCalls(pipeline.spec, {
+    root: pipeline,
+    source: createManifestSource(lookup),
+  }).map(({ task, caller, callee }) => ({
+    task,
+    caller,
+    callee,
+    isGate:
       callee !== undefined &&
       Boolean(callee.suspend) &&
       isGateStep(connection, {
-        pipeline: metadata.name,
+        pipeline: pipeline.metadata.name,
         step: task.name,
         template: callee,
-      });
-    calls.push({ task, caller, callee, isGate });
-    if (callee && found) owners.set(callee, found.owner);
-  };
-  for (const name of [spec.entrypoint, spec.onExit])
-    if (name) add({ name, template: name }, pipeline);
-  for (const { task } of listHookCalls(spec, '', '')) add(task, pipeline);
-  // A Map's iterator also visits the keys that are added meanwhile.
-  for (const [caller, owner] of owners)
-    for (const { task } of listCalls(caller)) add(task, owner, caller);
-  return calls;
+      }),
+  }));
 }
 
 /** The calls of gates, and of the groups around them. */

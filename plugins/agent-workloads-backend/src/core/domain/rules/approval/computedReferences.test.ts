@@ -100,9 +100,14 @@ it.each(
     "the exit handler's name": { templates: [HIDDEN], spec: { onExit: JOB } },
     'a referenced template': { tasks: [ref('library', 'dispatch')] },
     "a referenced template's step": { tasks: [ref('library', JOB)] },
+    'a missing template': { tasks: [ref('gone')] },
+    'a child Workflow': {
+      tasks: [{ template: 'child' }],
+      templates: [{ name: 'child', resource: { manifestFrom: {} } }],
+    },
     'an own step': { tasks: [{ template: JOB }], templates: [HIDDEN] },
   }),
-)('applies a rule in doubt if a name is computed: %s', (_what, given) => {
+)('applies a rule in doubt if a call is unknown: %s', (_what, given) => {
   const rules = [{ name: 'restore', uncertain: true }];
   expect(match(given)).toMatchObject({
     atStart: rules,
@@ -115,7 +120,6 @@ it.each(
 it.each(
   Object.entries<Case>({
     'a literal reference': { tasks: [ref('library', 'work')] },
-    'a missing template': { tasks: [ref('gone')] },
     'a computed name in an unused step': {
       templates: [{ name: 'unused', ...steps(ref(JOB)) }],
     },

@@ -2,6 +2,10 @@ import { truncate } from '../../text';
 import type { ApprovalRule } from '../../pipeline/connected/Connection';
 import type { GateSite } from '../../run/GateSite';
 import type { GateTerms } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  describeUnknownCalls,
+  mayCreateWorkflow,
+} from '../../run/calls/listRunCalls';
 import { findMatchingPattern } from './findMatchingPattern';
 import {
   inDoubt,
@@ -70,14 +74,22 @@ function matchTemplate(
 function matchReleasedTemplate(
   patterns: readonly string[],
   { steps, isComplete }: ReleasedSteps,
-  { hasComputedCall }: GateSite,
+  site: GateSite,
 ): Match | undefined {
   const references = steps.flatMap(({ reference }) => reference ?? []);
   const found = findMatchingPattern(patterns, references.map(String));
   if (found) return inDoubt(`a step after the gate calls ${found}`);
-  return hasComputedCall && !isComplete
-    ? inDoubt("a later step's template is chosen at run time")
-    : undefined;
+  if (steps.some(({ called }) => mayCreateWorkflow(called?.template)))
+    return inDoubt('a later step may create a Workflow from a template');
+  if (isComplete) return undefined;
+  const calls = site.listCalls();
+  if (calls.hasComputedName)
+    return inDoubt("a later step's template is chosen at run time");
+  const names = calls.references.map(({ name }) => name);
+  const reached = findMatchingPattern(patterns, names);
+  if (reached) return inDoubt(`a later step may call ${reached}`);
+  const unknown = describeUnknownCalls(calls);
+  return unknown ? inDoubt(unknown) : undefined;
 }
 
 function matchStep(

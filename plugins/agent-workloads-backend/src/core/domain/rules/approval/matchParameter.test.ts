@@ -32,6 +32,7 @@ it.each<[string, ValueCondition, Values, Values, string]>([
   const match = matchParameter('env', condition, {
     values: Object.entries(own).map(([name, value]) => ({ name, value })),
     questions: [],
+    overridable: [],
     earlierOutputs: [],
     listReleased: () => ({ steps: [step], isComplete: true }),
   });

@@ -10,7 +10,10 @@ export interface Match {
 }
 
 export interface ParameterSite
-  extends Pick<GateSite, 'questions' | 'earlierOutputs' | 'listReleased'> {
+  extends Pick<
+    GateSite,
+    'questions' | 'overridable' | 'earlierOutputs' | 'listReleased'
+  > {
   /** Those of the gate, its groups and the run, innermost first. */
   values: ReadonlyArray<{ name: string; value?: string }>;
 }
@@ -59,6 +62,8 @@ export function matchParameter(
   const outer = findMatch(around.slice(1));
   if (outer)
     return inDoubt(`${name} is ${outer} in an enclosing step or in the run`);
+  if (site.overridable.includes(name))
+    return inDoubt(`a ConfigMap may override ${name}`);
   if (around.includes(undefined))
     return inDoubt(`the value of ${name} can't be read`);
   // Exceptions can also be shown by the values of the steps after the gate alone.

@@ -34,13 +34,14 @@ it("matches a launch's values", () => {
   expect(launch('deploy', 'staging')).toEqual([]);
 });
 
-it("holds a rule's template in doubt if it can't be read", () => {
-  const malformed = { steps: 5 };
-  expect(launch('deploy', 'staging', malformed)).toEqual([
-    { ...TERMS, reason: "the template can't be read", uncertain: true },
-  ]);
-  expect(launch('other', 'staging', malformed)).toEqual([]);
-});
+it.each(['deploy', 'other'])(
+  "holds the template %s in doubt if it can't be read",
+  name => {
+    expect(launch(name, 'staging', { steps: 5 })).toMatchObject([
+      { ...TERMS, uncertain: true },
+    ]);
+  },
+);
 
 /** `a?` is the rule `a` in doubt. */
 const toRule = (text: string): GateRule => ({

@@ -1,9 +1,5 @@
 import { listScopes } from '../../argo/nodes/listScopes';
 import type { Workflow } from '../../argo/types';
-import type {
-  ApprovalRule,
-  Connection,
-} from '../../pipeline/connected/Connection';
 import { groupBy } from '../../groupBy';
 import {
   planStartedWorkflow,
@@ -11,7 +7,6 @@ import {
 } from '../../run/start/planStartedWorkflow';
 import { readStartSite } from '../../run/GateSite';
 import { buildStartGateNode } from '../../run/start/startGateNode';
-import { findMatchingPattern } from './findMatchingPattern';
 import { matchApprovalRules, type GateRule } from './matchApprovalRules';
 
 /** The `beforeStart` rules that would hold a launch at a start gate. */
@@ -21,39 +16,30 @@ export function matchStartRules(launch: PlannedLaunch): GateRule[] {
   );
   if (rules.length === 0) return [];
   try {
-    return matchWorkflowStartRules(
-      launch.connection,
-      planStartedWorkflow(launch),
-    );
+    return matchWorkflowStartRules(launch, planStartedWorkflow(launch));
   } catch {
     // Argo's minimal CRDs accept fields of any type.
-    return rules.flatMap(rule =>
-      matchUnreadable(rule, launch.template.metadata.name),
-    );
+    return rules.map(({ name, approvers, requiredApprovals }) => ({
+      name,
+      approvers,
+      requiredApprovals,
+      reason: "the template can't be read",
+      uncertain: true,
+    }));
   }
 }
 
 /** The same for a Workflow that has its stored templates. Throws if it is malformed. */
 export function matchWorkflowStartRules(
-  { approvalRules }: Connection,
+  { connection, lookup }: Pick<PlannedLaunch, 'connection' | 'lookup'>,
   workflow: Workflow,
 ): GateRule[] {
   const gate = buildStartGateNode(workflow, {}, { attempt: 1, at: '' });
   return matchApprovalRules(
-    approvalRules.filter(rule => rule.beforeStart),
-    readStartSite(workflow, {}, gate),
+    connection.approvalRules.filter(rule => rule.beforeStart),
+    readStartSite(workflow, {}, gate, lookup),
     listScopes(workflow, {}, gate).flatMap(({ values }) => values),
   );
-}
-
-function matchUnreadable(
-  { name, match, approvers, requiredApprovals }: ApprovalRule,
-  template: string,
-): GateRule[] {
-  const reason = "the template can't be read";
-  return findMatchingPattern(match.template ?? [], [template])
-    ? [{ name, approvers, requiredApprovals, reason, uncertain: true }]
-    : [];
 }
 
 /** The rules of one gate that stands in for several. */

@@ -4,7 +4,10 @@ import {
   listTemplateCalls,
 } from '../../pipeline/connected/listTemplateCalls';
 import { listSettableUndeclared } from '../../pipeline/connected/templateParameters';
-import { mayCallAnyTemplate } from '../../argo/templates/mayCallAnyTemplate';
+import {
+  describeUnknownCalls,
+  listRunCalls,
+} from '../../run/calls/listRunCalls';
 import type { TemplateLookup } from '../../argo/templates/resolveTemplate';
 import type { WorkflowTemplate } from '../../argo/types';
 import { isRecord } from '../../isRecord';
@@ -17,11 +20,10 @@ import { findMatchingPattern } from './findMatchingPattern';
 import type { GateRule } from './matchApprovalRules';
 import { describeCondition } from './matchParameter';
 
-const COMPUTED_CALL = "a step's template is chosen at run time";
-
 /** What a template says about all its gates together. Only a run shows which value reaches which gate. */
-export interface GateOutline
-  extends Pick<GateSite, 'templates' | 'steps' | 'hasComputedCall'> {
+export interface GateOutline extends Pick<GateSite, 'templates' | 'steps'> {
+  /** Why its runs may call any template. */
+  unknownCalls?: string;
   parameters: string[];
   values: string[];
 }
@@ -70,12 +72,9 @@ function outlineCalls(
       ...declared.map(each => each.enum),
       ...all.map(({ task }) => task.withItems),
     ].flat();
-    const callees = all.flatMap(({ callee }) => callee ?? []);
     return {
       ...listCallNames(template.metadata.name, tasks),
-      hasComputedCall:
-        callees.length < all.length &&
-        mayCallAnyTemplate(template.spec, [...new Set(callees)]),
+      unknownCalls: describeUnknownCalls(listRunCalls(template, lookup)),
       parameters: [
         ...declared,
         ...listSettableUndeclared(connection, template, lookup),
@@ -104,8 +103,8 @@ export function previewApprovalRules(
     if (rule.beforeStart || !outline) return [];
     if (matchesNames(rule.match, outline))
       return toPreviewedRule(rule, outline);
-    return rule.match.template && outline.hasComputedCall
-      ? toCalledRule(rule, outline, COMPUTED_CALL)
+    return rule.match.template && outline.unknownCalls
+      ? toCalledRule(rule, outline, outline.unknownCalls)
       : [];
   });
   return rules.length > 0 ? { rules } : {};
@@ -126,8 +125,8 @@ export function previewStartRules(
       return toPreviewedRule({ ...rule, match: { parameters } }, outline);
     const called = findMatchingPattern(patterns, outline?.templates ?? []);
     if (called) return toCalledRule(rule, outline, `a step calls ${called}`);
-    return outline?.hasComputedCall
-      ? toCalledRule(rule, outline, COMPUTED_CALL)
+    return outline?.unknownCalls
+      ? toCalledRule(rule, outline, outline.unknownCalls)
       : [];
   });
 }

@@ -1,12 +1,9 @@
+import { mergeWorkflowSpec } from '../../argo/templates/mergeWorkflowSpec';
 import type { TemplateLookup } from '../../argo/templates/resolveTemplate';
-import type {
-  ArgoTemplate,
-  Workflow,
-  WorkflowTemplate,
-} from '../../argo/types';
+import type { Workflow, WorkflowTemplate } from '../../argo/types';
 import type { Connection } from '../../pipeline/connected/Connection';
-import { listTemplateCalls } from '../../pipeline/connected/listTemplateCalls';
 import { buildConnectedArguments } from '../../pipeline/connected/templateParameters';
+import { listRunCalls } from '../calls/listRunCalls';
 
 export interface PlannedLaunch {
   connection: Connection;
@@ -17,42 +14,49 @@ export interface PlannedLaunch {
 
 /** A launch with the templates that Argo would store for it, so that it is read like the run that it becomes. */
 export function planStartedWorkflow({
-  connection,
   template,
   lookup,
   parameters,
 }: PlannedLaunch): Workflow {
-  const { apiVersion, kind, metadata, spec } = template;
-  const values = new Map(
-    [
-      ...(spec.arguments?.parameters ?? []),
-      ...buildConnectedArguments(template, parameters),
-    ].map(each => [each.name, each]),
-  );
-  const storedTemplates: Record<string, ArgoTemplate> = {};
-  for (const { task } of listTemplateCalls(connection, template, lookup)) {
-    const { name, clusterScope = false } = task.templateRef ?? {};
-    const scope = `${clusterScope ? 'cluster' : 'namespaced'}/${name}`;
-    for (const each of (name && lookup(name, clusterScope)?.spec.templates) ||
-      [])
-      storedTemplates[`${scope}/${each.name}`] = each;
-  }
-  return {
-    apiVersion,
-    kind: 'Workflow',
-    metadata: { ...metadata, annotations: {} },
-    spec: {
-      workflowTemplateRef: {
-        name: metadata.name,
-        clusterScope: kind === 'ClusterWorkflowTemplate',
-      },
+  const { apiVersion, kind, metadata } = template;
+  const spec = {
+    workflowTemplateRef: {
+      name: metadata.name,
+      clusterScope: kind === 'ClusterWorkflowTemplate',
     },
+    arguments: { parameters: buildConnectedArguments(template, parameters) },
+  };
+  const storedWorkflowTemplateSpec = mergeWorkflowSpec(
+    { spec },
+    () => template,
+  );
+  return withStoredTemplates(
+    {
+      apiVersion,
+      kind: 'Workflow',
+      metadata: { ...metadata, annotations: {} },
+      spec,
+      status: { storedWorkflowTemplateSpec },
+    },
+    lookup,
+  );
+}
+
+/** Adds today's version of each template that Argo hasn't stored for a Workflow. */
+export function withStoredTemplates(
+  workflow: Workflow,
+  lookup: TemplateLookup,
+): Workflow {
+  const { status } = workflow;
+  return {
+    ...workflow,
     status: {
-      storedWorkflowTemplateSpec: {
-        ...spec,
-        arguments: { parameters: [...values.values()] },
+      ...status,
+      storedWorkflowTemplateSpec: mergeWorkflowSpec(workflow, lookup),
+      storedTemplates: {
+        ...status?.storedTemplates,
+        ...listRunCalls(workflow, lookup).unstored,
       },
-      storedTemplates,
     },
   };
 }

@@ -76,9 +76,10 @@ function listStartValues(workflow: Workflow): ArgoParameter[] {
     } of listValidParameters(source?.parameters))
       byName.set(name, {
         name,
-        ...(valueFrom && value === undefined
-          ? { valueFrom }
-          : { value: value ?? preset ?? byName.get(name)?.value }),
+        ...(valueFrom && { valueFrom }),
+        ...((!valueFrom || value !== undefined) && {
+          value: value ?? preset ?? byName.get(name)?.value,
+        }),
       });
   return [...byName.values()];
 }

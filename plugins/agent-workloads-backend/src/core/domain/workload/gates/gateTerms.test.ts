@@ -13,6 +13,13 @@ import {
 import { computeConfigDigest, computeGateTerms } from './gateTerms';
 import { describeMembership } from '../../gate/requirements';
 
+const CALLS = {
+  references: [],
+  unread: [],
+  unstored: {},
+  hasComputedName: false,
+  isMalformed: false,
+};
 const PRODUCTION: ApprovalRule = {
   name: 'production',
   match: { parameters: { env: ['prod*'] } },
@@ -74,7 +81,8 @@ function getTerms({
           startsInside: false,
           enteredInside: [],
           listReleased: () => ({ steps: [], isComplete: true }),
-          hasComputedCall: false,
+          listCalls: () => CALLS,
+          overridable: [],
           earlierOutputs: [],
           ...site,
         }),
@@ -379,7 +387,10 @@ describe('a gate that is open', () => {
 
   it('keeps its votes if a release ignored a computed name', () => {
     const rules = matching({ template: ['restore'] });
-    const site = { ...INCOMPLETE, hasComputedCall: true };
+    const site = {
+      ...INCOMPLETE,
+      listCalls: () => ({ ...CALLS, hasComputedName: true }),
+    };
     const terms = getTerms({ rules });
     expect(getTerms({ rules, site }).rules).toHaveLength(1);
     for (const configDigest of [undefined, getDigest(rules)])
