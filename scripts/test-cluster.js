@@ -3,7 +3,7 @@
  * `npm run test:cluster`: starts a real Kubernetes with Argo and the services on this machine, tests the product on it,
  * and removes it again. The last line is `N passed, N failed`.
  *
- *   --core           run only the core set, as a pull request's checks do
+ *   --core           run only the core set, as a pull request's checks do, by default with ARGO_CRDS=minimal
  *   --keep           use the running cluster if there is one, and keep it running
  *   --only FILTER    run only scenario files whose path contains FILTER
  *   --without TEXT   leave out files whose path contains TEXT
@@ -132,6 +132,7 @@ async function main() {
     console.log(
       `Part ${options.part}: ${selected.map(({ file }) => file).join(', ')}`,
     );
+  if (options.core) process.env.ARGO_CRDS ??= 'minimal';
   claimCluster();
 
   const abort = new AbortController();

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Installs CoreDNS, Argo's full CRDs, its controller and its server. Changes nothing that is as it should be.
+# Installs CoreDNS, Argo's CRDs, its controller and its server. Changes nothing that is as it should be.
 set -euo pipefail
 HERE=$(cd "$(dirname "$0")" && pwd)
 . "$HERE/env.sh"
@@ -14,7 +14,11 @@ render "$HERE/conf/coredns/coredns.yaml" | kubectl apply -f - >/dev/null
 # The full definitions refuse what the minimal ones let pass. They are large and slow to take in (5 to 40 s, and on a busy
 # machine a request may time out), so they are applied one by one, and only when they changed.
 crds() {
-  local dir=$CLUSTER_DIR/src/argo/manifests/base/crds/full digest file
+  local dir=$CLUSTER_DIR/src/argo/manifests/base/crds/$ARGO_CRDS digest file
+  [ -d "$dir" ] || {
+    echo "ARGO_CRDS is '$ARGO_CRDS'. Set it to full or minimal." >&2
+    return 1
+  }
   digest=$(cat "$dir"/argoproj.io_*.yaml | sha256sum | cut -d' ' -f1)
   [ "$(kubectl -n kube-system get configmap argo-crds -o jsonpath='{.data.digest}' 2>/dev/null)" != "$digest" ] || return 0
   for file in "$dir"/argoproj.io_*.yaml; do

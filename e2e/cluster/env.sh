@@ -17,6 +17,7 @@
 : "${SCHEDULER_PORT:=16259}"
 : "${REGISTRY_PORT:=15000}"  # nothing listens there: every image pull ends at once, on this machine
 : "${CGROUP_ROOT:=/agent-workloads-cluster}" # every pod cgroup lives below this, in the machine's own hierarchies
+: "${ARGO_CRDS:=full}" # or minimal, which Argo 3 installs by default: those keep nulls and unknown fields
 : "${CONTEXT:=agent-workloads}"
 CLUSTER_DIR=$(mkdir -p "$CLUSTER_DIR" && cd "$CLUSTER_DIR" && pwd -P)
 BIN=$CLUSTER_DIR/bin
