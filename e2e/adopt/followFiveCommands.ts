@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { chromium, expect, type Page } from '@playwright/test';
 import { hasEnded, isWaiting, Person } from '../Person';
 import { findCodeBlocks } from '../readCodeBlocks';
-import { untilSetupPasses, type Adopter } from './followGuide';
+import { signInMember, untilSetupPasses, type Adopter } from './followGuide';
 
 export const NAMESPACE = 'team-platform';
 export const PLACE = { cluster: 'production', namespace: NAMESPACE };
@@ -13,8 +13,6 @@ const BACKEND =
   'system:serviceaccount:agent-workloads-system:agent-workloads-portal';
 /** Until then, the report fails after its gate. */
 export const START_REPORT_SERVER = `kubectl -n ${NAMESPACE} create configmap report-server --from-literal=READY=yes`;
-/** How long install.md says that the catalog can take to read a file again. */
-const CATALOG_REFRESH_MS = 180_000;
 export const PATIENCE = { timeout: 120_000 };
 
 export interface Options {
@@ -123,20 +121,6 @@ export async function assertReadOnly({ shell }: Adopter): Promise<void> {
 export async function readFailureLog(page: Page): Promise<void> {
   await page.locator(`a[href*="/${NAMESPACE}/backup-tuesday"]`).first().click();
   await page.getByText('Copied 42 tables').first().waitFor();
-}
-
-/** Signs in as the user whom the backend takes its guest for, once the catalog has read that user's group. */
-export async function signInMember(backend: string, user: string) {
-  let person: Person | undefined;
-  await expect(async () => {
-    person = await Person.signIn(backend, '', 'guest');
-    const response = await person.ask('/auth/v1/userinfo');
-    const { sub, ent } = (await response.json()).claims;
-    expect(sub).toBe(user);
-    expect(ent).toHaveLength(2);
-  }).toPass({ timeout: CATALOG_REFRESH_MS });
-  assert(person);
-  return person;
 }
 
 /** Launches a run for production, and waits until it is at its start gate. */

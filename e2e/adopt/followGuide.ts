@@ -3,6 +3,10 @@ import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { chromium, expect } from '@playwright/test';
 import { Person } from '../Person';
+import { readCodeBlocks } from '../readCodeBlocks';
+
+/** How long install.md says that the catalog can take to read a file again. */
+const CATALOG_REFRESH_MS = 180_000;
 
 export type Urls = { pages: string; backend: string };
 
@@ -40,6 +44,20 @@ export async function untilSetupPasses(
   }).toPass({ timeout: 120_000 });
 }
 
+/** Signs in as the user whom the backend takes its guest for, once the catalog has read that user's group. */
+export async function signInMember(backend: string, user: string) {
+  let person: Person | undefined;
+  await expect(async () => {
+    person = await Person.signIn(backend, '', 'guest');
+    const response = await person.ask('/auth/v1/userinfo');
+    const { sub, ent } = (await response.json()).claims;
+    expect(sub).toBe(user);
+    expect(ent).toHaveLength(2);
+  }).toPass({ timeout: CATALOG_REFRESH_MS });
+  assert(person);
+  return person;
+}
+
 /** Does what the code blocks of "Install by hand" say, in their order, and approves the request in a browser. */
 export async function followGuide(
   guide: string,
@@ -65,7 +83,14 @@ export async function followGuide(
   appendFileSync(join(folder, 'app-config.local.yaml'), next());
   edit('app-config.yaml', 'pluginSources:', '$&\n      - agent-workloads');
 
+  await whileRunning(next(), ({ backend }) =>
+    untilSetupPasses(backend, 'ready for approval requests'),
+  );
+
+  const [, , addColleague] = readCodeBlocks('how-to/install.md', 'sh');
+  await shell(addColleague ?? assert.fail('install.md adds no user'));
   const { id, url } = await whileRunning(next(), async ({ backend }) => {
+    await signInMember(backend, 'user:default/colleague');
     await untilSetupPasses(backend, 'ready for approval requests');
     const response = await shell(
       next().replaceAll('http://localhost:7007', backend),

@@ -14,9 +14,8 @@ import {
   PATIENCE,
   PLACE,
   runBackup,
-  signInMember,
 } from './followFiveCommands';
-import type { Adopter, Urls } from './followGuide';
+import { signInMember, type Adopter, type Urls } from './followGuide';
 
 export const OTHER_NAMESPACE = 'team-sales';
 const OTHER_TEAM = `---

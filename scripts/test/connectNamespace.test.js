@@ -921,7 +921,9 @@ test('--start-gate adds its templates to one rule, which follows --approvers', (
   };
   assert.deepEqual(readRules(), [{ ...rule, approvers: LEADS }]);
   connect('--connect team-a --approvers sre');
-  assert.deepEqual(readRules(), [{ ...rule, approvers: [SRE] }]);
+  assert.deepEqual(readRules(), [
+    { ...rule, approvers: ['group:default/sre'] },
+  ]);
 
   editMain(/(?<= {10}approvers: ).*/, '[user:default/ada]');
   connect('--connect team-a --approvers leads');
