@@ -66,6 +66,7 @@ export class Replica implements Host {
     const store = this.#remote('cluster', cluster, {
       ...this.caches,
       network: { ...cluster.network, readNamespace },
+      schedules: this.#remote('cluster', cluster.schedules),
     });
     const warn = (message: string, meta?: object) =>
       world.note(`${name} logs: ${message} ${JSON.stringify(meta)}`);

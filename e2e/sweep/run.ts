@@ -23,6 +23,7 @@ import { DEFAULT_SEEDS, generateStory } from './generateStory';
 import { JOB_STORIES } from './jobStories';
 import { formatTrace, planReplays, play, type Replay } from './play';
 import { REPAIR_STORIES } from './repairStories';
+import { SCHEDULE_STORIES } from './scheduleStories';
 import { STORIES, type Story } from './stories';
 import { COMPARISONS } from './variants';
 
@@ -70,9 +71,13 @@ function findStory(name: string): Story | undefined {
   const seed = /^people-(\d+)$/.exec(name)?.[1];
   return seed
     ? generateStory(Number(seed))
-    : [...STORIES, ...JOB_STORIES, ...REPAIR_STORIES, ...CHANGE_STORIES].find(
-        story => story.name === name,
-      );
+    : [
+        ...STORIES,
+        ...JOB_STORIES,
+        ...REPAIR_STORIES,
+        ...SCHEDULE_STORIES,
+        ...CHANGE_STORIES,
+      ].find(story => story.name === name);
 }
 
 async function plan() {
@@ -83,6 +88,7 @@ async function plan() {
         ...STORIES,
         ...JOB_STORIES,
         ...REPAIR_STORIES,
+        ...SCHEDULE_STORIES,
         ...DEFAULT_SEEDS.map(generateStory),
         ...CHANGE_STORIES,
       ];
