@@ -192,7 +192,9 @@ export class World {
 
   /** A stop of another pipeline is no event, so it excuses nothing. */
   isCoveredBy({ pipeline }: { pipeline?: string }): boolean {
-    return pipeline === undefined || pipeline === this.story.pipeline;
+    return [undefined, this.story.pipeline, this.story.calls].includes(
+      pipeline,
+    );
   }
 
   isDeleted({ metadata }: AgentWorkload): boolean {
@@ -318,10 +320,8 @@ export class World {
     const { objects, story } = this;
     if (story.hasPattern) this.#addPattern();
     if (!story.hasPattern || story.job) this.setConnection({});
-    if (story.pipeline)
-      objects.put(
-        aPipeline(story, { namespace: NAMESPACE, name: story.pipeline }),
-      );
+    for (const name of [story.pipeline, story.calls])
+      if (name) objects.put(aPipeline(story, { namespace: NAMESPACE, name }));
   }
 
   #install(namespace: string): void {

@@ -108,7 +108,7 @@ const stop = (name: string, stallMs: number): Fault => ({
         other.resume();
       };
     const [release] = await Promise.all([
-      new People(world, other).stop(world.story.pipeline),
+      new People(world, other).stop(world.story.calls ?? world.story.pipeline),
       world.sleep(0).then(() => replica.resume()),
     ]);
     await world.sleep(4000);

@@ -64,6 +64,24 @@ export const JOB_STORIES: Story[] = [
   },
   {
     ...JOB,
+    name: 'job-calls',
+    calls: 'refund',
+    job: { hasStartRule: true, gatedAttempts: [1, 2] },
+    async play(people) {
+      const release = await people.stop('refund');
+      const launched = people.launch('run');
+      await people.wait(2);
+      await release();
+      await launched;
+      await people.vote(atStart('grace'));
+      if (!(await retryAfterFailure(people))) return;
+      await people.vote(atStart('linus', 2));
+      await people.finish('run', 2);
+    },
+    expected: { run: 'Completed' },
+  },
+  {
+    ...JOB,
     name: 'job-refused',
     script:
       'One run is rejected at its start gate, and another is stopped there',

@@ -48,6 +48,12 @@ export function aPipeline(
   const spec = aDagSpec(listTasks(story, name));
   for (const { suspend } of spec.templates ?? [])
     if (suspend && story.hasTimedGate) suspend.duration = '1h';
+  const slow = story.tasks.find(({ isSlow }) => isSlow);
+  for (const task of spec.templates?.[0]?.dag?.tasks ?? [])
+    if (story.calls && name === story.pipeline && task.name === slow?.name) {
+      task.templateRef = { name: story.calls, template: 'step' };
+      delete task.template;
+    }
   return {
     apiVersion: ARGO_API_VERSION,
     kind: 'WorkflowTemplate',

@@ -13,6 +13,8 @@ export interface Story {
   script?: string;
   /** The only pipeline that it uses. If set, faults stop this one instead of everything. */
   pipeline?: string;
+  /** Its slow step calls this template with `templateRef`, and faults stop that one instead. */
+  calls?: string;
   /** The namespace is a connected one, in which a team starts its own Workflows. */
   isConnected?: boolean;
   /** A pattern connects it, instead of an entry of its own. */

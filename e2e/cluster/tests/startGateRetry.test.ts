@@ -10,7 +10,7 @@ import {
   type WorkloadRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { afterAll, assert, beforeAll, describe, expect, it, vi } from 'vitest';
-import { parse } from 'yaml';
+import { parse, parseAllDocuments } from 'yaml';
 import { hasEnded, signInAll, type People } from '../../Person';
 import {
   archiveWorkflows,
@@ -36,6 +36,8 @@ const BOTH_ATTEMPTS = [...FIRST_ATTEMPT, 'deploy', 'verify', 'onExit'];
 
 const admin = KubeApi.asAdmin();
 const team = new ArgoNamespace(`jobs-${Date.now().toString(36)}`);
+/** Argo runs one Workflow at a time there. */
+const crowded = new ArgoNamespace(`crowded-${Date.now().toString(36)}`);
 const place = { cluster: CLUSTER, namespace: team.name };
 const PODS = `/api/v1/namespaces/${team.name}/pods`;
 let portal: PortalProcess;
@@ -52,17 +54,19 @@ interface Run {
 async function launch(
   template: string,
   env: 'staging' | 'production',
+  { name: namespace } = team,
 ): Promise<Run> {
   const { name } = await people.rita.client.launch(
     {
       ...place,
+      namespace,
       objective: `Run ${template}`,
       pipeline: { name: template },
       parameters: { env },
     },
     { idempotencyKey: randomUUID() },
   );
-  const ref = { ...place, name };
+  const ref = { ...place, namespace, name };
   const { metadata } = await until(
     `${name} has a Workflow`,
     async () => (await listWorkflows(admin, ref))[0],
@@ -136,27 +140,36 @@ beforeAll(async () => {
     })),
   );
   await team.connect();
+  await crowded.create();
+  await crowded.add(
+    ...parseAllDocuments(
+      readFileSync(join(__dirname, 'fixtures/crowded-templates.yaml'), 'utf8'),
+    ).map(document => document.toJS()),
+  );
+  await crowded.kubectl([
+    ...['label', 'namespace', crowded.name],
+    'workflows.argoproj.io/parallelism-limit=1',
+  ]);
+  await crowded.connect();
   backend = admin.withToken(await portalToken(admin));
   portal = await PortalProcess.start(admin, PORT, {
-    connectedNamespaces: [
-      {
-        namespace: team.name,
-        owner: 'group:default/platform',
-        approvers: ['group:default/approvers'],
-        unknownRequester: 'allow',
-        showAllRuns: true,
-        templates: [{ name: '*', parameters: ['env'], launchers: LAUNCHERS }],
-        artifacts: { bucket: team.name, prefix: '' },
-        approvalRules: [
-          {
-            name: 'production',
-            beforeStart: true,
-            match: { template: '*', parameters: { env: 'production' } },
-            approvers: ['group:default/approvers'],
-          },
-        ],
-      },
-    ],
+    connectedNamespaces: [team, crowded].map(({ name }) => ({
+      namespace: name,
+      owner: 'group:default/platform',
+      approvers: ['group:default/approvers'],
+      unknownRequester: 'allow',
+      showAllRuns: true,
+      templates: [{ name: '*', parameters: ['env'], launchers: LAUNCHERS }],
+      artifacts: { bucket: name, prefix: '' },
+      approvalRules: [
+        {
+          name: 'production',
+          beforeStart: true,
+          match: { template: '*', parameters: { env: 'production' } },
+          approvers: ['group:default/approvers'],
+        },
+      ],
+    })),
   });
   people = await signInAll(portal.url);
   for (const name of Object.keys(SPECS)) await people.rita.untilPipeline(name);
@@ -166,15 +179,16 @@ afterAll(async () => {
   pods?.stop();
   try {
     // Only a running backend removes the finalizers of launched workloads.
-    await team.kubectl([
-      'delete',
-      'workflows,agentworkloads',
-      '--all',
-      '--timeout=90s',
-    ]);
+    for (const each of [team, crowded])
+      await each.kubectl([
+        'delete',
+        'workflows,agentworkloads',
+        '--all',
+        '--timeout=90s',
+      ]);
   } finally {
     await portal?.stop();
-    await team.remove();
+    await Promise.all([team.remove(), crowded.remove()]);
   }
 });
 
@@ -711,6 +725,83 @@ describe('with the role for retries', () => {
         'Failed',
       );
     });
+  });
+});
+
+describe('in a namespace with a limit on parallelism', () => {
+  const setText = (text: string) =>
+    crowded.kubectl([
+      ...['patch', 'workflowtemplate', 'library', '--type=json', '--patch'],
+      JSON.stringify([
+        { op: 'add', path: '/spec/templates/0/container/args', value: [text] },
+      ]),
+    ]);
+  const listTexts = async ({ workflow }: Run) => {
+    const selector = `workflows.argoproj.io/workflow=${workflow},team=data`;
+    const log = ['logs', '--container=main', `--selector=${selector}`];
+    return (await crowded.kubectl(log)).match(/REVIEWED|EDITED/g);
+  };
+
+  async function approveAfterEdit(run: Run): Promise<void> {
+    await untilOpen(run);
+    await setText('EDITED');
+    // Like Argo's controller, its CLI writes the whole Workflow in its own format.
+    await crowded.argo('suspend', run.workflow);
+    await decide(run, 'approve');
+    expect(await people.rita.until(run.ref, hasEnded)).toMatchObject({
+      phase: 'Completed',
+    });
+  }
+
+  it('starts what was reviewed, although Argo postponed the run and its library was edited', async () => {
+    await setText('REVIEWED');
+    await crowded.argo('submit', '--from=workflowtemplate/busy', '--name=busy');
+    const run = await launch('gated', 'production', crowded);
+    await until('Argo has postponed the run', async () =>
+      (
+        await crowded.readWorkflow(run.workflow)
+      ).status?.message?.includes('postponed'),
+    );
+    await crowded.argo('delete', 'busy');
+    await approveAfterEdit(run);
+    expect(await listTexts(run)).toEqual(['REVIEWED']);
+  });
+
+  it("starts what was reviewed in a step's hook and under a computed name", async () => {
+    await setText('REVIEWED');
+    const run = await launch('indirect', 'production', crowded);
+    await approveAfterEdit(run);
+    expect(await listTexts(run)).toEqual(['REVIEWED', 'REVIEWED']);
+  });
+
+  it('holds a run whose value a ConfigMap may override, and says so', async () => {
+    const run = await launch('configured', 'staging', crowded);
+    expect((await untilOpen(run)).terms.rules).toMatchObject([
+      { reason: expect.stringContaining('a ConfigMap may override env') },
+    ]);
+    await decide(run, 'reject');
+    await people.rita.until(run.ref, hasEnded);
+  });
+
+  it('ends and refuses the runs that call a stopped template', async () => {
+    const run = await launch('waiting', 'staging', crowded);
+    await people.rita.until(run.ref, ({ phase }) => phase === 'Running');
+    const { client } = people.petra;
+    const stop = await client.createEmergencyStop({
+      scope: { ...place, namespace: crowded.name, pipeline: 'library' },
+      reason: 'Wrong amounts',
+    });
+    try {
+      expect(stop.callers).toEqual(['gated', 'indirect', 'waiting']);
+      expect(await people.rita.until(run.ref, hasEnded)).toMatchObject({
+        standing: 'Stopped',
+      });
+      await expect(launch('gated', 'staging', crowded)).rejects.toThrow(
+        'gated calls that pipeline',
+      );
+    } finally {
+      await client.releaseEmergencyStop(stop.id);
+    }
   });
 });
 
