@@ -942,7 +942,7 @@ export class AgentWorkloadsClient {
     return this.#json('post', '/schedules', { body }, options);
   }
 
-  /** Replaces a schedule's timing, and optionally what it launches. The caller becomes its requester. */
+  /** Replaces a schedule's timing, and optionally what it launches. Changing only the timing keeps its requester. */
   changeSchedule(
     path: ScheduleRef,
     body: ScheduleChange,

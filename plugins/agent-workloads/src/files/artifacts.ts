@@ -10,7 +10,11 @@ import type {
  * An artifact with its workload and attempt, so that it can be passed to the
  * API as an `ArtifactRef`.
  */
-export type Artifact = ArtifactView & Pick<ArtifactRef, 'workload' | 'attempt'>;
+export type Artifact = ArtifactView &
+  Pick<ArtifactRef, 'workload' | 'attempt'> & {
+    /** True to show its text without masking secrets. */
+    isExact?: boolean;
+  };
 
 /** The stored files of an attempt. */
 export async function listArtifacts(

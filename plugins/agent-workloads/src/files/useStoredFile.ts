@@ -39,9 +39,10 @@ export function useArtifactImage(artifact: Artifact) {
   );
 }
 
-/** Loads the text of a stored file, by default with its secrets masked. Null if it is too large for a page. */
-export function useArtifactText(artifact: Artifact, { masked = true } = {}) {
+/** Loads the text of a stored file, with its secrets masked. Null if it is too large for a page. */
+export function useArtifactText(artifact: Artifact) {
   const { workload, attempt, bytes = 0, sha256 } = artifact;
+  const masked = !artifact.isExact;
   const max = artifact.view === 'diff' ? MAX_BOUND_FILE_BYTES : MAX_TEXT_BYTES;
   return useServerQuery(
     ['text', workload, attempt, getArtifactKey(artifact), sha256, masked],

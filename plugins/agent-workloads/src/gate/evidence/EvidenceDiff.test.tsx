@@ -86,6 +86,18 @@ it('says that a large diff is not handed back to the agent', async () => {
   expect(await screen.findByText(/the agent starts over/)).toBeVisible();
 });
 
+it.each([
+  ['notes.txt', true],
+  ['change.diff', false],
+])('asks for %s with masked: %s', async (file, masked) => {
+  const read = mockFile();
+  await renderPages(GATE, { artifacts: [aFile(file)] });
+  await waitFor(() => expect(read).toHaveBeenCalled());
+  expect(read.mock.calls.map(([, options]) => options?.masked)).toEqual([
+    masked,
+  ]);
+});
+
 it('allows an approval only after the diff has loaded', async () => {
   mockFile().mockRejectedValueOnce(new ApiError(503, 'S3 is unavailable'));
   await renderPages(GATE, { artifacts: [aFile('change.diff')] });

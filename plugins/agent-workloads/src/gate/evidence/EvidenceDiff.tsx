@@ -32,10 +32,11 @@ export const EvidenceDiff = (props: {
   bound?: BoundEvidence;
   onState: OnDiffState;
 }) => {
-  const { diff, bound, onState } = props;
+  const { bound, onState } = props;
   const t = useText();
   // This is the change that gets approved. An agent could hide code from approvers by making it look like a secret.
-  const { data, error } = useArtifactText(diff, { masked: false });
+  const diff = { ...props.diff, isExact: true };
+  const { data, error } = useArtifactText(diff);
   const canComment = useContext(LineComments) !== undefined;
   const origin = bound?.command ?? bound?.prompt;
   const key = getArtifactKey(diff);

@@ -174,7 +174,15 @@ async function maskDecidedGate(
   gate: DecidedGate,
   { readable }: CallerWith<'readable'>,
 ): Promise<DecidedGate> {
-  const { cluster, namespace, name, uid, attempt, gateName, answers } = gate;
+  const {
+    cluster,
+    namespace,
+    name,
+    uid,
+    attempt,
+    gateName = '',
+    answers,
+  } = gate;
   if (!answers && !hasLoopItem(gateName)) return gate;
   const ref = { cluster, namespace, name, uid, attempt };
   const run = await loadAttempt(context, ref, readable).catch(ignoreNotFound);
