@@ -15,7 +15,7 @@ import type { Host } from './Network';
 import type { World } from './World';
 
 export interface HttpRequest {
-  method: 'GET' | 'POST' | 'PUT' | 'DELETE';
+  method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   path: string;
   by: string;
   key?: string;

@@ -1,4 +1,5 @@
 import {
+  ANNOTATIONS,
   LABELS,
   type AgentWorkload,
   type AgentWorkloadSchedule,
@@ -145,8 +146,25 @@ export function describeSchedules(
       TIMEOUT_MS,
     );
 
+    it('keeps its requester when it is suspended and resumed in the cluster', async () => {
+      for (const suspend of [true, false]) {
+        await edit({ suspend });
+        await until('the controller has sealed the change', async () => {
+          const { annotations, generation } = (await schedule()).metadata;
+          const seal = JSON.parse(annotations?.[ANNOTATIONS.requestedBy] ?? '');
+          return (
+            (seal.by === ADA && seal.generation === generation) || undefined
+          );
+        });
+      }
+    });
+
     it('launches one workload for 100 missed times, also with two replicas, and knows no requester after an edit', async () => {
-      await edit({ failedWorkloadsHistoryLimit: 5 });
+      const { spec } = (await schedule()).spec.workloadTemplate;
+      await edit({
+        failedWorkloadsHistoryLimit: 5,
+        workloadTemplate: { spec: { ...spec, objective: 'Pass both gates' } },
+      });
       await Promise.all([passOn(100), passOn(100)]);
       const run = await until('it is launched', async () => runOf(100));
       await passOn(100);

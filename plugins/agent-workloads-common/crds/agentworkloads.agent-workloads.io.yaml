@@ -1223,7 +1223,7 @@ spec:
                               type: boolean
                               description: >-
                                 True for an approval at whose time the catalog lacked the requester or an author of the
-                                run. While it counts, the gate needs at least two approvals.
+                                run, or was unavailable. While it counts, the gate needs at least two approvals.
                             assignee:
                               type: string
                               description: >-

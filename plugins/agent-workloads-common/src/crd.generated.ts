@@ -799,7 +799,7 @@ groups?: string[]
  */
 rules?: string[]
 /**
- * True for an approval at whose time the catalog lacked the requester or an author of the run. While it counts, the gate needs at least two approvals.
+ * True for an approval at whose time the catalog lacked the requester or an author of the run, or was unavailable. While it counts, the gate needs at least two approvals.
  */
 hasUnknownAuthor?: boolean
 /**

@@ -57,6 +57,8 @@ async function aGate({
   pipelineTimeoutMs = 30_000,
   restoredAt = undefined as string | undefined,
   mode = 'PolicyThenManual',
+  /** If set, unknown requesters need two approvers, and this is what the catalog says of the run's. */
+  listMissing = undefined as (() => Promise<string[]>) | undefined,
   /** Earlier spot checks of the rule, at gates that are gone. */
   checks = [] as Array<{ requester?: string; isRejected?: boolean }>,
 } = {}) {
@@ -161,6 +163,11 @@ async function aGate({
     policy: shipped,
     pipelinePolicies: own,
   });
+  if (listMissing)
+    Object.assign(ports, {
+      members: { listMissing },
+      settings: { ...ports.settings, unknownRequester: 'twoApprovers' },
+    });
   ports.policyTimeoutMs = timeoutMs;
   await cluster.settle();
   return {
@@ -184,6 +191,17 @@ async function aGate({
         ?.sums.map(one => one.value),
   };
 }
+
+it.each([
+  ['has', 'Approved', async () => []],
+  ['lacks', 'Waiting', async () => ['user:default/ada']],
+  ["can't look up", 'Waiting', () => Promise.reject(new Error('down'))],
+])(
+  'a gate whose requester the catalog %s is %s',
+  async (_, state, listMissing) => {
+    expect((await aGate({ listMissing })).gate()?.state).toBe(state);
+  },
+);
 
 it('passes a small refund that the platform leaves to people, names the rule, and counts it once', async () => {
   const { gate, counted, settle } = await aGate();

@@ -178,13 +178,19 @@ describe('a requester or author whom the catalog lacks', () => {
     expect(job.waiting()).toBeUndefined();
   });
 
-  it("can't be ruled out while the catalog is down, which keeps nobody from rejecting", async () => {
+  it("can't be ruled out while the catalog is down, until the approval is given again", async () => {
     const job = await start();
-    jest
+    const outage = jest
       .spyOn(job.catalog, 'getEntitiesByRefs')
       .mockRejectedValue(new Error('down'));
-    expect(await job.decide('approve', 'grace')).toBe(503);
-    expect(await job.decide('reject', 'grace')).toBe(201);
+    expect(await job.decide('approve', 'grace')).toBe(201);
+    outage.mockRestore();
+    expect((await readView(job)).approverProblems).toEqual([
+      expect.stringContaining('withdraw and approve again'),
+    ]);
+    await job.decide('withdraw', 'grace');
+    await job.decide('approve', 'grace');
+    expect((await readView(job)).state).toBe('Approved');
   });
 });
 

@@ -108,7 +108,11 @@ async function start() {
     },
     async listTold() {
       api.notifications.send.mockClear();
-      await new JobCheck(services, store).run(AbortSignal.timeout(60_000));
+      const check = new JobCheck(services, store);
+      await check.run(AbortSignal.timeout(60_000));
+      expect(api.notifications.send).not.toHaveBeenCalled();
+      await clock.advance(60_000);
+      await check.run(AbortSignal.timeout(60_000));
       return api.notifications.send.mock.calls.flatMap(
         ([{ recipients }]) => recipients.entityRef,
       );

@@ -219,9 +219,10 @@ describe('a schedule', () => {
     expect(await reconcile()).toContain(
       `user:default/grace, who may not launch it now. ${WHO_CAN} launch restore`,
     );
-    await new JobCheck(api.services, api.store).run(
-      AbortSignal.timeout(60_000),
-    );
+    const check = new JobCheck(api.services, api.store);
+    await check.run(AbortSignal.timeout(60_000));
+    await api.clock.advance(60_000);
+    await check.run(AbortSignal.timeout(60_000));
     expect(api.notifications.send.mock.calls).toMatchObject([
       [{ recipients: { entityRef: [aConnectedNamespace().owner] } }],
     ]);

@@ -45,9 +45,11 @@ export function readScheduleTiming(live: LiveSchedule): JobTiming {
   const { metadata, spec, status } = live.schedule;
   const { schedule, timeZone = 'Etc/UTC' } = spec;
   const missed = findMissedLaunch(live.schedule);
-  const isConfirmed = hasFailedToLaunch(live.schedule);
+  const hasFailed = hasFailedToLaunch(live.schedule);
+  // After a restart, the catalog may need a moment to load its users and groups.
+  const isConfirmed = hasFailed && !needsTakeover(live.schedule);
   const message =
-    findDefinitionProblem(live) ?? (isConfirmed ? missed?.message : undefined);
+    findDefinitionProblem(live) ?? (hasFailed ? missed?.message : undefined);
   return {
     ...(spec.suspend && { pausedState: 'Suspended' }),
     ...(message && { refusal: { message, isConfirmed } }),

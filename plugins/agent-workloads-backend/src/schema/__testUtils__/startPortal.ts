@@ -4,6 +4,7 @@ import type {
   BackstageUserPrincipal,
   HttpAuthService,
 } from '@backstage/backend-plugin-api';
+import { RELATION_MEMBER_OF } from '@backstage/catalog-model';
 import { AuthenticationError, NotAllowedError } from '@backstage/errors';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import type { Request } from 'express';
@@ -16,7 +17,10 @@ import { SILENT_LOGGER } from '../../testUtils/backstageStubs';
 import type { TestBackendOptions } from '../../testUtils/createTestBackend';
 import { InMemoryLeaseNote } from '../../testUtils/InMemoryLeaseNote';
 import { readTables } from '../../testUtils/openTestDatabase';
-import { serveTestBackend } from '../../testUtils/serveTestBackend';
+import {
+  serveTestBackend,
+  TEST_CATALOG,
+} from '../../testUtils/serveTestBackend';
 import {
   LISTED_SERVICE,
   REQUIRED_CLAIM,
@@ -48,6 +52,21 @@ const TEAMS: Partial<Record<string, string>> = {
   'user:default/abe': OWNER,
   'user:default/eve': 'group:default/other',
   'user:default/eli': 'group:default/other',
+};
+
+/** A schedule launches only for those whom the catalog has in a team. */
+const getEntitiesByRefs: typeof TEST_CATALOG.getEntitiesByRefs = async (
+  request,
+  options,
+) => {
+  const { items } = await TEST_CATALOG.getEntitiesByRefs(request, options);
+  return {
+    items: items.map((entity, index) => {
+      const targetRef = TEAMS[request.entityRefs[index] ?? ''];
+      const relations = targetRef && [{ type: RELATION_MEMBER_OF, targetRef }];
+      return entity && relations ? { ...entity, relations } : entity;
+    }),
+  };
 };
 
 type Action = Parameters<BackstageServices['actionsRegistry']['register']>[0];
@@ -116,6 +135,7 @@ export async function startPortal(
     },
     backstage: {
       httpAuth,
+      catalog: { ...TEST_CATALOG, getEntitiesByRefs },
       actionsRegistry: {
         register: action =>
           void actions.set(action.name, action as unknown as Action),

@@ -177,7 +177,8 @@ export async function decideGate(
     const pending = { workload, gate, viewer, caller, now: clock.now() };
     const needsCredentials = await checkDecision(context, pending, request);
     const hasUnknownAuthor =
-      request.decision === 'approve' && (await isAuthorGone(context, pending));
+      request.decision === 'approve' &&
+      (await isAuthorUnconfirmed(context, pending));
     const operation = OPERATIONS[request.decision];
     const target = toStopTarget(ref.cluster, workload.workload);
     if (operation) await assertAdmitted(context.admit, { operation, target });
@@ -261,8 +262,8 @@ async function checkDecision(
   return false;
 }
 
-/** True if the catalog lacks the requester or an author, and the gate needs a second approval for that reason. */
-async function isAuthorGone(
+/** True if the gate needs a second approval, because the catalog lacks the requester or an author, or is unavailable. */
+async function isAuthorUnconfirmed(
   { members, settings }: DecidingContext,
   { workload, gate, viewer }: PendingDecision,
 ): Promise<boolean> {
@@ -271,11 +272,7 @@ async function isAuthorGone(
     viewer.authors,
     workload.connection?.unknownRequester ?? settings.unknownRequester,
   );
-  const gone = await members.listMissing(users, true).catch(() => {
-    throw new ServiceUnavailableError(
-      'The catalog is unavailable, so it is unknown whether the run needs a second approval. Try again in a moment',
-    );
-  });
+  const gone = await members.listMissing(users, true).catch(() => users);
   return gone.length > 0;
 }
 

@@ -322,7 +322,10 @@ async function withApproverProblems(
   return {
     ...detail,
     gateHistory: detail.gateHistory.map(gate => {
-      const approverProblems = checks[waiting.indexOf(gate)]?.problems ?? [];
+      const approverProblems = [
+        ...(gate.approverProblems ?? []),
+        ...(checks[waiting.indexOf(gate)]?.problems ?? []),
+      ];
       return approverProblems.length > 0 ? { ...gate, approverProblems } : gate;
     }),
   };

@@ -85,8 +85,15 @@ export function toGateView(
     trusted?.state === 'Waiting'
       ? listOutdatedApprovals(trusted, approvals)
       : [];
+  const inDoubt = approvals.find(({ hasUnknownAuthor }) => hasUnknownAuthor);
   return {
     ...publicFields,
+    ...(inDoubt &&
+      gate.state === 'Waiting' && {
+        approverProblems: [
+          `The gate needs a second approval, because the catalog couldn't confirm who requested the run or chose its values when ${inDoubt.by} approved. If the catalog was only unavailable, they can withdraw and approve again`,
+        ],
+      }),
     ...(isStartGate(gate.nodeId) && { beforeStart: true }),
     ...(!trusted && { isUnverified: true }),
     evidenceDigest: getShownDigest(gate),

@@ -33,7 +33,7 @@ export function mayApprove(
 
 /**
  * The barred users whom the catalog must have for a single approval to be enough. One whom it lacks may have been
- * renamed, and so may be that approver.
+ * renamed, and so may be that approver. A pipeline that asks for more budget is a requester too, but no user.
  */
 export function listUsersToConfirm(
   terms: SelfApprovalTerms & Partial<Pick<GateTerms, 'requiredApprovals'>>,
@@ -42,7 +42,7 @@ export function listUsersToConfirm(
 ): string[] {
   return unknownRequester === 'allow' || (terms.requiredApprovals ?? 1) > 1
     ? []
-    : listBarredUsers(terms, authors);
+    : listBarredUsers(terms, authors).filter(ref => ref.startsWith('user:'));
 }
 
 /**
