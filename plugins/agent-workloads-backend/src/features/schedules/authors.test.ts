@@ -269,17 +269,13 @@ describe('a schedule stops launching, and tells its owner,', () => {
     expect((await api.view()).problem).toBeUndefined();
   });
 
-  it('but only waits while the catalog is down', async () => {
+  it('but not because the catalog is down', async () => {
     const api = await start();
     await api.create().expect(201);
-    const outage = api.failCatalog();
-    await api.clock.advance(
-      Date.parse('2026-11-23T13:00:01Z') - +api.clock.now(),
-    );
+    api.failCatalog();
+    await api.clock.advance(DAY_MS);
     await api.reconcile();
     expect(await api.listTold()).toEqual([]);
-    outage.mockRestore();
-    await api.reconcile();
     expect((await api.view()).lastRun).toBeDefined();
   });
 

@@ -20,7 +20,6 @@ import {
 import { sealScheduledBy } from '../../core/domain/workload/seals/scheduledBy';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
-import { CATALOG_UNAVAILABLE } from '../../core/reconciler/resolveTarget';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { listAuthoredValues } from './authors';
@@ -175,12 +174,7 @@ export async function findRequesterHold(
           )
         : undefined,
     // An outage neither refuses a requester, nor ends a refusal.
-    () =>
-      findRequesterRefusal(schedule) ??
-      notLaunchedCondition(
-        CATALOG_UNAVAILABLE,
-        `The catalog is unavailable, so it is unknown whether ${by} may still launch the schedule. It tries again every minute`,
-      ),
+    () => findRequesterRefusal(schedule),
   );
 }
 

@@ -241,13 +241,11 @@ describe('a schedule', () => {
     ]);
   });
 
-  it('waits while the catalog is unavailable', async () => {
+  it('keeps launching while the catalog is unavailable', async () => {
     await create();
-    const outage = jest
+    jest
       .spyOn(api.catalog, 'getEntitiesByRefs')
       .mockRejectedValue(new Error('down'));
-    expect(await reconcile()).toMatch(/^The catalog is unavailable/);
-    outage.mockRestore();
     expect(await reconcile()).toBeUndefined();
   });
 

@@ -12,7 +12,6 @@ import { sealSchedule } from '../../core/domain/workload/seals/schedule';
 import { createWorkloadSeals } from '../../core/domain/workload/seals/WorkloadSeals';
 import { getStopIntent, type StopState } from '../../core/domain/workload/stop';
 import type { ObjectRef } from '../../core/kube/storedObjects';
-import { CATALOG_UNAVAILABLE } from '../../core/reconciler/resolveTarget';
 import { planSchedule, type DueRun, type SchedulePlan } from './planSchedule';
 import {
   CANNOT_START,
@@ -112,13 +111,12 @@ async function handleDueRun(
   if (hold) return { condition: hold, handled: due.kind === 'skip' };
   const failure = status?.conditions?.find(
     ({ reason, observedGeneration }) =>
-      [CANNOT_START, CATALOG_UNAVAILABLE].includes(reason) &&
-      observedGeneration === metadata.generation,
+      reason === CANNOT_START && observedGeneration === metadata.generation,
   );
   // It is late because it couldn't start, and people need that cause.
   if (failure && due.kind === 'skip' && due.reason === 'TooLate')
     return {
-      condition: notLaunchedCondition(failure.reason, failure.message),
+      condition: notLaunchedCondition(CANNOT_START, failure.message),
       handled: true,
     };
   switch (due.kind) {

@@ -12,7 +12,6 @@ import {
   describeUnreadableTemplates,
   getClusterTemplates,
 } from '../../core/kube/templates';
-import { CATALOG_UNAVAILABLE } from '../../core/reconciler/resolveTarget';
 import { findParameterProblem } from './describeBrokenSchedules';
 import {
   CANNOT_START,
@@ -61,9 +60,7 @@ export function readScheduleTiming(live: LiveSchedule): JobTiming {
       status?.lastScheduleTime,
     ]),
     advice:
-      missed?.reason === CATALOG_UNAVAILABLE
-        ? missed.message
-        : "Check whether an earlier run can't be stopped, and read the backend's log",
+      "Check whether an earlier run can't be stopped, and read the backend's log",
   };
 }
 
