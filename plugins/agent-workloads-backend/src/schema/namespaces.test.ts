@@ -39,6 +39,8 @@ const FALSE_CLAIMS: Partial<Record<StateName, RegExp>> = {
 };
 /** Their requests change the portal, so each needs a new one. */
 const CHANGING = ['changeRule', 'retryRun'];
+/** While the templates aren't listed, the portal's stop of another pipeline refuses these in doubt. */
+const ADMITTED = ['decideGate', 'continueActions'];
 
 it('has a rule for each operation that names a namespace', () => {
   expect(
@@ -101,10 +103,15 @@ describe.each(Object.keys(NAMESPACE_STATES) as StateName[])('%s', name => {
     }`, async () => {
       if (!portal?.calls.has(operation)) await discard();
       portal ??= await start(state, isShared ? shared : [operation]);
+      const needsRelease = answer === 'ok' && ADMITTED.includes(operation.id);
+      if (needsRelease)
+        await portal.call('releaseEmergencyStop', {
+          path: { id: portal.ids.stop },
+        });
       const before = await portal.readState();
       const response = await portal.send(operation);
       const hasChanged = (await portal.readState()) !== before;
-      if (hasChanged) await discard();
+      if (hasChanged || needsRelease) await discard();
 
       expect({ ...response, answer: toAnswer(response) }).toMatchObject({
         answer,
@@ -142,6 +149,17 @@ it.each<StateName>([
   expect(await listAnswers(state)).toEqual(
     await listAnswers({ connection: state.connection }),
   );
+});
+
+it("refuses an approval under another pipeline's stop while the templates aren't listed", async () => {
+  const operations = NAMESPACED.filter(({ id }) => id === 'decideGate');
+  const state = NAMESPACE_STATES['environment, not listed yet'];
+  const portal = await start(state, operations);
+  const responses = await Promise.all(operations.map(one => portal.send(one)));
+  await portal.stop();
+  expect(responses).toMatchObject([
+    { status: 409, text: expect.stringContaining('may call that pipeline') },
+  ]);
 });
 
 it.each<[StateName, boolean]>([
