@@ -38,9 +38,6 @@ const listSampleNamespaces = (file: string): string[] => [
   ...(BEFORE_0_4.includes(file) ? [CONNECTED.namespace] : []),
 ];
 
-/** The recordings whose default policy isn't today's. Add the later ones when it changes. */
-const WITH_OLD_DEFAULT_POLICY = UP_TO_0_4;
-
 /** The pipelines and teams in Insights that have only requests. These run no pod, but 4aff8503 took their cost for unknown. */
 const ONLY_REQUESTS = [
   'approvals',
@@ -91,18 +88,18 @@ const REWORDED_REASONS: Array<[string, string]> = [
     'You requested this run. Another person must decide.',
     "You can't approve your own request.",
   ],
-  ['that this retry repeats', 'that this attempt repeats'],
+  ...['retry', 'attempt'].map((word): [string, string] => [
+    `chose the values that this ${word} repeats, last saved the run's schedule`,
+    "launched or scheduled the run's values before",
+  ]),
 ];
 
 /** What an update changes on purpose: a new default policy has other titles and approves no gate that waits, and the embedded cluster installs the new example pipeline. */
 const updated = (file: string, answer: unknown) =>
   JSON.parse(JSON.stringify(answer ?? null), (key, value) => {
     if (value === false && REFUSED_BY_POLICY.has(key)) return undefined;
-    if (
-      WITH_OLD_DEFAULT_POLICY.includes(file) &&
-      value?.state === 'Waiting' &&
-      value.policy?.verdict === 'allow'
-    ) {
+    // No recording has today's default policy.
+    if (value?.state === 'Waiting' && value.policy?.verdict === 'allow') {
       const reasons = [{ code: 'policy-updated' }];
       return {
         ...value,

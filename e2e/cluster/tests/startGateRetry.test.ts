@@ -147,7 +147,9 @@ beforeAll(async () => {
     ).map(document => document.toJS()),
   );
   await crowded.kubectl([
-    ...['label', 'namespace', crowded.name],
+    'label',
+    'namespace',
+    crowded.name,
     'workflows.argoproj.io/parallelism-limit=1',
   ]);
   await crowded.connect();
@@ -731,7 +733,11 @@ describe('with the role for retries', () => {
 describe('in a namespace with a limit on parallelism', () => {
   const setText = (text: string) =>
     crowded.kubectl([
-      ...['patch', 'workflowtemplate', 'library', '--type=json', '--patch'],
+      'patch',
+      'workflowtemplate',
+      'library',
+      '--type=json',
+      '--patch',
       JSON.stringify([
         { op: 'add', path: '/spec/templates/0/container/args', value: [text] },
       ]),

@@ -50,6 +50,9 @@ export const ConnectedGatePanel = (props: {
         {isOpen && suspend?.beforeStart && (
           <p style={{ margin: 0, fontSize: '1rem' }}>
             {t(`gate.start.${suspend.isRetry ? 'retry' : start}`)}
+            {!suspend.isRetry &&
+              !gate.terms.rules &&
+              ` ${t('gate.start.noRule')}`}
           </p>
         )}
         <ContextSection review={review} />

@@ -130,6 +130,8 @@ export const gateMessages = {
     title: 'Start gate',
     first: 'Nothing has run yet. The run starts only after approval.',
     waits: 'The run starts only after approval.',
+    noRule:
+      'No approval rule applies to it now, but one couldn’t be ruled out at its launch.',
     again:
       'This attempt runs all steps from the beginning. It starts only after approval.',
     retry:

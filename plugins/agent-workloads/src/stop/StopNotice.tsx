@@ -19,7 +19,6 @@ import { ReleaseDialog } from './ReleaseDialog';
 import { RefText } from '../shared/components/RefText';
 
 const MAX_SHOWN = 3;
-const MAX_CALLERS = 10;
 
 const useStyles = makeStyles(theme => ({
   notice: {
@@ -69,16 +68,16 @@ export const StopNotice = ({ stop }: { stop: EmergencyStop }) => {
         )}
         {!isReleased && `${t('stop.holds')} ${t('stop.argo')}`}
       </div>
-      {callers.length > 0 && (
-        <div>
-          {t(
-            callers.length > MAX_CALLERS ? 'stop.manyCallers' : 'stop.callers',
-            {
-              names: callers.slice(0, MAX_CALLERS).join(', '),
-              number: String(callers.length - MAX_CALLERS),
-            },
-          )}
-        </div>
+      {callers.length > MAX_SHOWN ? (
+        <LazyDetails
+          summary={t('stop.manyCallers', { number: String(callers.length) })}
+        >
+          {callers.join(', ')}
+        </LazyDetails>
+      ) : (
+        callers.length > 0 && (
+          <div>{t('stop.callers', { names: callers.join(', ') })}</div>
+        )
       )}
       {isReleased && describe('released', releasedBy, releasedAt)}
       {notStopped.slice(0, MAX_SHOWN)}

@@ -166,6 +166,14 @@ it('tells others what is still running, without offering to stop or release', as
   await expectNoA11yProblems(banner);
 });
 
+it.each([
+  [['deploy', 'nightly'], 'covers the runs of deploy, nightly that may call'],
+  [['a', 'b', 'c', 'd'], 'covers runs of 4 other pipelines'],
+])('names the callers %j of a stopped pipeline', async (callers, text) => {
+  await render('', { items: [aStop({ callers })] });
+  expect(await findBanner()).toHaveTextContent(text);
+});
+
 it('revokes a received approval only when it is selected', async () => {
   const { api } = await render('/emergency-stops', { items: [aStop()] }, HELD);
   expect(await findButton('Revoke all (5)')).toBeEnabled();

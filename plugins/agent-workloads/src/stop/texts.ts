@@ -32,9 +32,9 @@ export const stopMessages = {
   draining: 'Draining: not everything is confirmed to have ended.',
   pods_one: 'Draining: {{count}} pod remaining.',
   pods_other: 'Draining: {{count}} pods remaining.',
-  callers: 'The stop also covers what may call this pipeline: {{names}}.',
+  callers: 'It also covers the runs of {{names}} that may call this pipeline.',
   manyCallers:
-    'The stop also covers what may call this pipeline: {{names}} and {{number}} more.',
+    'It also covers runs of {{number}} other pipelines that may call this one',
   notStopped: 'Couldn’t stop:',
   more: '{{number}} more',
   task: 'Open the task',

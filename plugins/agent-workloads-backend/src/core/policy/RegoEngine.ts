@@ -5,11 +5,13 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { PolicyError } from '../domain/rules/policyErrors';
 import type { PipelineVerdict } from '../domain/rules/overruleWithTeamRules';
+import { parseRegoRules, type RegoRule } from '../domain/rules/parseRegoRules';
+import { isRequest } from '../domain/rules/discountRequestClaims';
 import {
-  hasPlaceholderDecision,
-  parseRegoRules,
-  type RegoRule,
-} from '../domain/rules/parseRegoRules';
+  allowsEverything,
+  mayAskForReview,
+  toUnknownRequest,
+} from '../domain/rules/vetoPolicy';
 import { TEAM_RULES_ENTRYPOINT, type TeamRule } from '../domain/rules/teamRule';
 import type { PolicyText, RegoProblem } from './formatRegoErrors';
 import { PolicyWorker, type RegoRequest } from './PolicyWorker';
@@ -45,12 +47,6 @@ function readTitledRules(
     ...rule,
     title: written.find(({ teamRule }) => teamRule === rule.name)?.title,
   }));
-}
-
-function describeDecision(
-  written: readonly RegoRule[],
-): Pick<PipelineVerdict, 'hasOnlyRules'> {
-  return hasPlaceholderDecision(written) ? { hasOnlyRules: true } : {};
 }
 
 /** Identifies a policy's source and the settings that it reads. */
@@ -91,9 +87,10 @@ export class RegoEngine {
     const outcomes = getOutcomes(0);
     if (outcomes.decision?.value === undefined)
       await this.#assertHasDecision(policy, signal);
+    const vetoed = await this.#findVetoOnly(policy, [input], signal);
     return {
       ...readVerdict(outcomes, input),
-      ...describeDecision(parseRegoRules(policy.text)),
+      ...(vetoed.has(input) && { isOnlyVeto: true }),
       revision: this.getRevision(policy),
     };
   }
@@ -143,13 +140,17 @@ export class RegoEngine {
       signal,
     );
     const written = parseRegoRules(policy.text);
-    const decision = describeDecision(written);
+    const inputs = gates.map(({ input }) => input);
+    const vetoed = await this.#findVetoOnly(policy, inputs, signal);
     return gates.map((gate, index) => {
       const outcomes = getOutcomes(index);
       return {
         gate,
         rules: readTitledRules(outcomes, written),
-        verdict: { ...readVerdict(outcomes, gate.input), ...decision },
+        verdict: {
+          ...readVerdict(outcomes, gate.input),
+          ...(vetoed.has(gate.input) && { isOnlyVeto: true }),
+        },
       };
     });
   }
@@ -202,6 +203,29 @@ export class RegoEngine {
     const call = { functions: [DECISION_RULE] };
     const lines = await this.#run({ policies: [policy], call }, signal);
     return lines as Record<string, number[]>;
+  }
+
+  /** The requests among the inputs for which the policy has only a veto. */
+  async #findVetoOnly(
+    policy: PolicyText,
+    inputs: readonly PolicyInput[],
+    signal: AbortSignal,
+  ): Promise<Set<PolicyInput>> {
+    const requests = inputs.filter(isRequest);
+    if (requests.length === 0 || mayAskForReview(parseRegoRules(policy.text)))
+      return new Set();
+    const unknown = requests.map(toUnknownRequest);
+    const getOutcomes = await this.#evaluate(
+      policy,
+      ['decision'],
+      unknown,
+      signal,
+    );
+    return new Set(
+      requests.filter((_, index) =>
+        allowsEverything(getOutcomes(index).decision?.value),
+      ),
+    );
   }
 
   /** Returns a lookup by the index of an input. */

@@ -155,6 +155,45 @@ it("follows the decision of the team's own policy", async () => {
   expect(await pay(240)).toMatchObject(WAITING);
 });
 
+const DENIAL = `deny contains {"code": "blocked", "message": "Blocked."} if {
+	input.actions[_].parameters.customer == "blocked-1"
+}`;
+
+it.each([
+  `${DENIAL}
+decision := {"verdict": "deny", "reasons": deny} if count(deny) > 0
+else := {"verdict": "allow"}`,
+  `${DENIAL}
+default decision := {"verdict": "allow"}
+decision := {"verdict": "deny", "reasons": deny} if count(deny) > 0`,
+  `decision := {"verdict": "allow", "actions": [verdict |
+	some action in input.actions
+	action.id == "format"
+	verdict := {"id": action.id, "verdict": "deny"}
+]}`,
+])('a policy that only denies approves no request: %s', async text => {
+  const { id } = await ask(CLAIMS);
+  await savePolicy(`package agent_workloads.gate\n${text}`);
+  expect(await settle(id)).toMatchObject(UNCOUNTED);
+  expect(await ask({ confidence: 1, actions: [RESTART] })).toMatchObject(
+    UNCOUNTED,
+  );
+});
+
+it.each([
+  'decision := {"verdict": "allow"} if input.actions[0].id == "restart"\nelse := {"verdict": "deny"}',
+  `decision := {"verdict": "allow"} if input.requester == "${ADA}"`,
+  'decision := {"verdict": "review"} if input.actions[0].id == "drop"\nelse := {"verdict": "allow"}',
+])(
+  'follows a policy that says what is allowed, or what needs a person: %s',
+  async text => {
+    await savePolicy(`package agent_workloads.gate\n${text}`);
+    expect(await ask({ confidence: 1, actions: [RESTART] })).toMatchObject(
+      AUTO_APPROVED,
+    );
+  },
+);
+
 describe.each([1, undefined])('with the confidence %s', confidence => {
   it("a team's rule approves only what it covers, within the platform's limits", async () => {
     await savePolicy(`package agent_workloads.gate

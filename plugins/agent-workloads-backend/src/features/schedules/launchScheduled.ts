@@ -170,7 +170,7 @@ export async function findRequesterHold(
       problem && !(predatesRoles && problem.lacksOnlyRole)
         ? notLaunchedCondition(
             REQUESTER_REFUSED,
-            `The schedule was last saved by ${by}, who may not launch it now. ${problem.reason}. To take it over, a launcher selects "Edit values" and saves it`,
+            `The schedule was last saved by ${by}, who may not launch it now. ${problem.reason}. To take it over, a launcher selects "Edit values" and saves it. That launches its latest missed time in their name`,
           )
         : undefined,
     // An outage neither refuses a requester, nor ends a refusal.

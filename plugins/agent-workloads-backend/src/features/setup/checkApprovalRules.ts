@@ -51,7 +51,11 @@ export async function checkApprovalRules(context: {
       what: `The approval rule "${rule.name}" matches nothing`,
       healthy: true,
       warning: true,
-      reason: `${unmatched}. Check the spelling under ${CONFIG_KEY}`,
+      reason: `${unmatched}. Check the spelling under ${CONFIG_KEY}${
+        rule.beforeStart
+          ? ''
+          : '. For an approval before the first step, set beforeStart: true'
+      }`,
     };
   });
 }

@@ -35,14 +35,14 @@ export function discountRequestClaims({
 }: {
   input: PolicyInput;
   platform: PolicyVerdict;
-  pipelineVerdict: { hasOnlyRules?: boolean } | undefined;
+  pipelineVerdict: { isOnlyVeto?: boolean } | undefined;
 }): PolicyVerdict {
   const { verdict, reasons } = platform;
   const isClaimed =
     verdict === 'allow' &&
     reasons.length > 0 &&
     reasons.every(({ code }) => CLAIM_CODES.includes(code));
-  const hasOwnDecision = pipelineVerdict && !pipelineVerdict.hasOnlyRules;
+  const hasOwnDecision = pipelineVerdict && !pipelineVerdict.isOnlyVeto;
   // People decide in Manual mode anyway, and flagging actions would cancel the votes that a waiting gate has.
   const isManual = input.gate.terms.mode === 'Manual';
   if (!isClaimed || hasOwnDecision || isManual || !isRequest(input))
@@ -52,7 +52,7 @@ export function discountRequestClaims({
 }
 
 /** In inputs that were recorded up to 0.8.0, only the location of its files shows a request. */
-function isRequest(input: PolicyInput): boolean {
+export function isRequest(input: PolicyInput): boolean {
   return (
     input.isRequest ??
     input.artifacts.some(({ uri }) => uri.startsWith('portal:'))

@@ -31,8 +31,8 @@ export interface PipelineVerdict extends PolicyVerdict {
   rules?: readonly TeamRule[];
   /** True if the team rules exceeded the time limit. */
   areRulesSkipped?: boolean;
-  /** True if its decision is only the placeholder that team rules need, which approves nothing by itself. */
-  hasOnlyRules?: boolean;
+  /** Set for a request if the decision allows whatever it doesn't deny. That approves nothing by itself. */
+  isOnlyVeto?: boolean;
 }
 
 export interface OverruleContext {

@@ -141,14 +141,3 @@ function parseMetadataTitle(
     };
   }
 }
-
-/** True if a policy decides nothing itself, like the one that is created for a pipeline's first team rule. */
-export function hasPlaceholderDecision(rules: readonly RegoRule[]): boolean {
-  return rules
-    .filter(({ name }) => name === 'decision')
-    .every(({ body }) =>
-      /^(default)?decision:?=\{"verdict":"allow",?\}$/.test(
-        body.replace(/\s/g, ''),
-      ),
-    );
-}
