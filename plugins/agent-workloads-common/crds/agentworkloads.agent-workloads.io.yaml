@@ -1219,7 +1219,7 @@ spec:
                               maxItems: 16
                               x-kubernetes-list-type: atomic
                               items: { type: string, maxLength: 63 }
-                            inDoubt:
+                            doubt:
                               type: boolean
                               description: >-
                                 True for an approval at whose time the catalog lacked the requester or an author of the

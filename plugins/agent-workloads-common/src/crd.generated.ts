@@ -801,7 +801,7 @@ rules?: string[]
 /**
  * True for an approval at whose time the catalog lacked the requester or an author of the run, or was unavailable. While it counts, the gate needs at least two approvals.
  */
-inDoubt?: boolean
+doubt?: boolean
 /**
  * The entity ref of the approver to whom a `claim` decision assigns the gate. Other approvers can still decide.
  */

@@ -87,9 +87,11 @@ export class RegoEngine {
     const outcomes = getOutcomes(0);
     if (outcomes.decision?.value === undefined)
       await this.#assertHasDecision(policy, signal);
-    const vetoed = await this.#findVetoOnly(policy, [input], signal);
+    const verdict = readVerdict(outcomes, input);
+    const allowed = verdict.verdict === 'allow' ? [input] : [];
+    const vetoed = await this.#findVetoOnly(policy, allowed, signal);
     return {
-      ...readVerdict(outcomes, input),
+      ...verdict,
       ...(vetoed.has(input) && { isOnlyVeto: true }),
       revision: this.getRevision(policy),
     };

@@ -176,7 +176,7 @@ export async function decideGate(
     const viewer = { ...person, permitted, authors };
     const pending = { workload, gate, viewer, caller, now: clock.now() };
     const needsCredentials = await checkDecision(context, pending, request);
-    const inDoubt =
+    const doubt =
       request.decision === 'approve' &&
       (await isAuthorUnconfirmed(context, pending));
     const operation = OPERATIONS[request.decision];
@@ -184,7 +184,7 @@ export async function decideGate(
     if (operation) await assertAdmitted(context.admit, { operation, target });
     const decision = buildSealedDecision(pending, request, {
       id,
-      ...(inDoubt && { inDoubt }),
+      ...(doubt && { doubt }),
     });
     return async () => {
       await workload.store
@@ -477,7 +477,7 @@ function assertSendBackLimit({ requests, attempt }: LiveWorkload): void {
 function buildSealedDecision(
   { workload, gate, viewer, now }: PendingDecision,
   request: DecisionRequest,
-  fields: Pick<GateDecision, 'id' | 'inDoubt'>,
+  fields: Pick<GateDecision, 'id' | 'doubt'>,
 ): GateDecision {
   return workload.seals.sealDecision(gate, {
     ...toDecisionFields(request),

@@ -85,7 +85,7 @@ export function toGateView(
     trusted?.state === 'Waiting'
       ? listOutdatedApprovals(trusted, approvals)
       : [];
-  const inDoubt = approvals.find(approval => approval.inDoubt);
+  const inDoubt = approvals.find(approval => approval.doubt);
   return {
     ...publicFields,
     ...(inDoubt &&

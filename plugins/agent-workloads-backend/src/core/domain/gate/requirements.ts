@@ -4,7 +4,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 type Terms = Pick<GateTerms, 'approvers' | 'mustInclude' | 'rules'>;
-type Membership = Pick<GateDecision, 'groups' | 'rules' | 'inDoubt'>;
+type Membership = Pick<GateDecision, 'groups' | 'rules' | 'doubt'>;
 
 export interface MissingApprovals {
   count: number;
@@ -55,7 +55,7 @@ export function getQuorum(
   { requiredApprovals }: GateTerms,
   approvals: readonly Membership[],
 ): number {
-  const isInDoubt = approvals.some(({ inDoubt }) => inDoubt);
+  const isInDoubt = approvals.some(({ doubt }) => doubt);
   return Math.max(requiredApprovals, isInDoubt ? 2 : 1);
 }
 
