@@ -55,7 +55,7 @@ export function discountRequestClaims({
 export function isRequest(input: PolicyInput): boolean {
   return (
     input.isRequest ??
-    input.artifacts.some(({ uri }) => uri.startsWith('portal:'))
+    (input.artifacts ?? []).some(({ uri }) => uri.startsWith('portal:'))
   );
 }
 
