@@ -235,7 +235,8 @@ describe('with the role for retries', () => {
       '--name=from-argo',
       '--parameter=env=production-eu',
     );
-    const { client } = people.rita;
+    // A launcher may not read the values of an outside run.
+    const { client } = people.petra;
     const preview = await until(
       'the outside run has completed',
       async () => {
