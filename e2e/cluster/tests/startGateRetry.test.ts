@@ -235,8 +235,7 @@ describe('with the role for retries', () => {
       '--name=from-argo',
       '--parameter=env=production-eu',
     );
-    // A launcher may not read the values of an outside run.
-    const { client } = people.petra;
+    const { client } = people.rita;
     const preview = await until(
       'the outside run has completed',
       async () => {
@@ -253,7 +252,9 @@ describe('with the role for retries', () => {
         ],
       },
     ];
-    expect(preview).toMatchObject({ newerRuns });
+    // A launcher may not read the values of an outside run.
+    expect(preview.newerRuns).toMatchObject([{ workflowName: 'from-argo' }]);
+    expect(preview.newerRuns?.[0]).not.toHaveProperty('differences');
     expect(preview).not.toHaveProperty('newerRunsIncomplete');
     await retry(run);
     const { nodeId } = await untilOpen(run, 2);
