@@ -3,7 +3,7 @@ import {
   SPOT_CHECK_REASON_CODE,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { expect, type Page } from '@playwright/test';
-import { hasEnded, isWaiting, Person } from '../Person';
+import { hasEnded, isWaiting, Person, refOf } from '../Person';
 import { approve, aRequester, ask, endOf, openGate, PORTAL } from './asking';
 import { untilEntity } from './catalog';
 import { freshName } from './freshName';
@@ -262,7 +262,13 @@ test('an approver asks for an offered rule, and it counts after its own gate', a
 test('sixty actions fit on one screen, and allowed ones do not wait', async ({
   adam,
 }) => {
-  const { rita, asks } = await aPipeline();
+  const { pipeline, rita, asks } = await aPipeline();
+  // Without a policy of its pipeline, nothing in a request is auto-approved.
+  const { client } = await Person.signIn(PORTAL, 'petra');
+  const { version } = await client.getPolicy(refOf(pipeline));
+  const text = `package agent_workloads.gate
+decision := {"verdict": "allow"} if input.requester == "user:default/rita"`;
+  await client.putPolicy(refOf(pipeline), { text, tests: '', version });
   const reads = Array.from({ length: 4 }, (_, place) => ({
     id: `read-${place}`,
     title: 'Read Rita',

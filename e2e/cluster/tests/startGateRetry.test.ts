@@ -258,7 +258,7 @@ describe('with the role for retries', () => {
     expect(preview).not.toHaveProperty('newerRunsIncomplete');
     await retry(run);
     const { nodeId } = await untilOpen(run, 2);
-    const gate = await people.adam.client.getGate(run.ref, {
+    const gate = await people.petra.client.getGate(run.ref, {
       attempt: 2,
       nodeId,
     });

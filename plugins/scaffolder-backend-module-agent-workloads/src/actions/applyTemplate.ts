@@ -10,7 +10,7 @@ import {
   type Manifest,
 } from '../manifests';
 import {
-  getInitiatorOptions,
+  getDirectUserOptions,
   clusterInput,
   namespaceInput,
   resolveClusterName,
@@ -183,7 +183,7 @@ export const createApplyTemplateAction = (
           const problems = await backend.api.lintPipeline(
             cluster,
             { manifest: manifest.object, namespace: input.namespace },
-            await getInitiatorOptions(backend, ctx),
+            await getDirectUserOptions(backend, ctx),
           );
           ctx.output('problems', problems);
           // A single entry, because the task log can reorder entries with the same timestamp.
@@ -207,7 +207,7 @@ export const createApplyTemplateAction = (
           const tools = await checkBasis(ctx, input, subject, async () => {
             const form = await backend.api.getPipelineForm(
               { cluster, namespace, name },
-              await getInitiatorOptions(backend, ctx),
+              await getDirectUserOptions(backend, ctx),
             );
             if (input.unattended)
               assertNoReviewNeeded(listApplyObstacles(form));

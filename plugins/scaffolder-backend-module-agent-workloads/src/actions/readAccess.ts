@@ -1,6 +1,6 @@
 import type { EnvironmentRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { escapeMarkdown } from '../approval/escapeMarkdown';
-import { getInitiatorOptions, type BackendOptions } from '../support';
+import { getDirectUserOptions, type BackendOptions } from '../support';
 import { loadDisplayNames, type CatalogOptions } from '../support/displayNames';
 
 interface Access {
@@ -16,10 +16,10 @@ interface Access {
  */
 export async function readAccess(
   { catalog, ...backend }: BackendOptions & Partial<CatalogOptions>,
-  ctx: Parameters<typeof getInitiatorOptions>[1],
+  ctx: Parameters<typeof getDirectUserOptions>[1],
   { cluster, namespace }: EnvironmentRef,
 ): Promise<Access> {
-  const { items } = await getInitiatorOptions(backend, ctx)
+  const { items } = await getDirectUserOptions(backend, ctx)
     .then(options => backend.api.listEnvironments(options))
     .catch(() => ({ items: [] }));
   const {

@@ -6,7 +6,7 @@ import {
   NEW_BASIS,
 } from '../actions/checkBasis';
 import { parseManifests } from '../manifests';
-import { getInitiatorOptions, type BackendOptions } from '../support';
+import { getDirectUserOptions, type BackendOptions } from '../support';
 import { hasErrorName } from '../support/hasErrorName';
 import type { Warning } from './describePullRequest';
 import { formatSubject, type Subject } from './locateFolder';
@@ -38,7 +38,7 @@ export async function checkCluster(
     warnings.push({ text: `${NOT_COMPARED} ${reason}.` });
   let owner: string | undefined;
   try {
-    const options = await getInitiatorOptions(backend, ctx);
+    const options = await getDirectUserOptions(backend, ctx);
     const environment = await api
       .getEnvironment({ cluster, namespace }, options)
       .catch(error => {

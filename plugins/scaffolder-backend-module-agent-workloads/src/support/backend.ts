@@ -29,7 +29,7 @@ export async function getInitiatorOptions(
 
 /**
  * Like `getInitiatorOptions`, but with the user's own token if they started the task themselves. Only that token shows the
- * backend that a person, and not an MCP client, raises a budget.
+ * backend that a person, and not an MCP client, governs a pipeline or raises a budget.
  */
 export async function getDirectUserOptions(
   backend: Pick<BackendOptions, 'auth'>,
