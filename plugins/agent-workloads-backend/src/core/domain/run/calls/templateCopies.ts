@@ -20,8 +20,7 @@ export interface MissingCopies {
   patch?: object[];
   /** Set at a start gate if Argo has stored no copy at all, and the backend can't make one of them. */
   problem?: string;
-  /** True if the run has any copies. */
-  isValidated: boolean;
+  hasCopies: boolean;
 }
 
 export function findMissingCopies(
@@ -29,15 +28,15 @@ export function findMissingCopies(
   lookup: TemplateLookup,
 ): MissingCopies {
   const stored = workflow.status?.storedTemplates ?? {};
-  const isValidated = Object.keys(stored).length > 0;
+  const hasCopies = Object.keys(stored).length > 0;
   const { unread, unstored } = listRunCalls(workflow, lookup);
-  const [missing] = isValidated || !isAwaitingStart(workflow) ? [] : unread;
+  const [missing] = hasCopies || !isAwaitingStart(workflow) ? [] : unread;
   if (missing) {
     const advice = missing.clusterScope
       ? `ClusterWorkflowTemplate ${missing.name}, and the backend can't read it. Stop the run, and run it again when Argo has room for it`
       : `WorkflowTemplate ${missing.name}, which doesn't exist or lacks the called template. Correct that, or stop the run`;
     return {
-      isValidated,
+      hasCopies,
       problem: `Argo postponed the run, so it stored no copy of the ${advice}`,
     };
   }
@@ -45,14 +44,14 @@ export function findMissingCopies(
     key,
     computeDigest(template),
   ]);
-  if (added.length === 0) return { isValidated };
+  if (added.length === 0) return { hasCopies };
   const digests = {
     ...readCopyDigests(workflow),
     ...Object.fromEntries(added),
   };
   const { resourceVersion } = workflow.metadata;
   return {
-    isValidated,
+    hasCopies,
     patch: [
       { op: 'test', path: '/metadata/resourceVersion', value: resourceVersion },
       {

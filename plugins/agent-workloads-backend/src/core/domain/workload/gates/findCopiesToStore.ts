@@ -17,5 +17,5 @@ export function findCopiesToStore({
     return undefined;
   const copies = run.findMissingCopies(lookup);
   // A stored start gate may have opened without any copy. Adding them changes its digest, so that nobody can approve it.
-  return isOpening || !copies.isValidated ? copies : undefined;
+  return isOpening || !copies.hasCopies ? copies : undefined;
 }
