@@ -45,9 +45,14 @@ export async function untilSetupPasses(
 }
 
 /** Signs in as the user whom the backend takes its guest for, once the catalog has read that user's group. */
-export async function signInMember(backend: string, user: string) {
+export async function signInMember(
+  backend: string,
+  user: string,
+  beforeEachTry?: () => void,
+) {
   let person: Person | undefined;
   await expect(async () => {
+    beforeEachTry?.();
     person = await Person.signIn(backend, '', 'guest');
     const response = await person.ask('/auth/v1/userinfo');
     const { sub, ent } = (await response.json()).claims;

@@ -75,10 +75,12 @@ export async function signInAs(
   const config = readFileSync(file, 'utf8');
   const user = `user:default/${name}`;
   const guest = `auth: { providers: { guest: { userEntityRef: ${user} } } }\n`;
-  writeFileSync(file, config + guest);
-  const person = await signInMember(backend, user);
-  writeFileSync(file, config);
+  // Backstage's watcher misses a write that closely follows another, so each try writes again.
+  const person = await signInMember(backend, user, () =>
+    writeFileSync(file, config + guest),
+  );
   await expect(async () => {
+    writeFileSync(file, config);
     const plain = await Person.signIn(backend, '', 'guest');
     const response = await plain.ask('/auth/v1/userinfo');
     expect((await response.json()).claims.sub).toBe('user:development/guest');
