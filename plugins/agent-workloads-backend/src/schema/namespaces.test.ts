@@ -39,7 +39,7 @@ const FALSE_CLAIMS: Partial<Record<StateName, RegExp>> = {
 };
 /** Their requests change the portal, so each needs a new one. */
 const CHANGING = ['changeRule', 'retryRun'];
-/** While the templates aren't listed, the portal's stop of another pipeline refuses these in doubt. */
+/** While the templates aren't listed, the portal's stop of another pipeline covers these in doubt, also after its release. */
 const ADMITTED = ['decideGate', 'continueActions'];
 
 it('has a rule for each operation that names a namespace', () => {
@@ -103,15 +103,13 @@ describe.each(Object.keys(NAMESPACE_STATES) as StateName[])('%s', name => {
     }`, async () => {
       if (!portal?.calls.has(operation)) await discard();
       portal ??= await start(state, isShared ? shared : [operation]);
-      const needsRelease = answer === 'ok' && ADMITTED.includes(operation.id);
-      if (needsRelease)
-        await portal.call('releaseEmergencyStop', {
-          path: { id: portal.ids.stop },
-        });
+      const dropsStop = answer === 'ok' && ADMITTED.includes(operation.id);
+      for (const lease of dropsStop ? portal.backend.services.stops.leases : [])
+        await lease.update(() => []);
       const before = await portal.readState();
       const response = await portal.send(operation);
       const hasChanged = (await portal.readState()) !== before;
-      if (hasChanged || needsRelease) await discard();
+      if (hasChanged || dropsStop) await discard();
 
       expect({ ...response, answer: toAnswer(response) }).toMatchObject({
         answer,
