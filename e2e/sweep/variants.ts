@@ -71,7 +71,10 @@ function listComparisons(
 }
 
 /** Each job story with each event. An unknown author only matters where a gate needs one approval. */
-export const COMPARISONS: Comparison[] = JOB_STORIES.flatMap(story => [
+export const COMPARISONS: Comparison[] = JOB_STORIES.filter(
+  // Apart from its stop, which would end a workload from kubectl, it has the gates of job-approved.
+  story => !story.calls,
+).flatMap(story => [
   ...listComparisons(story, false),
   ...(story.job?.hasStartRule ? listComparisons(story, true) : []),
 ]);
