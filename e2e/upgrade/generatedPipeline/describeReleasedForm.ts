@@ -69,7 +69,8 @@ export function describeReleasedForm(
   const separator = WITHOUT_REQUESTS.includes(file) ? ', ' : '\n';
   const missing = whyMissing(toRelease(file));
 
-  describe.concurrent("a pipeline from the release's form", () => {
+  // One at a time: Backstage's task broker can miss a task that arrives while it claims another, until the next arrives.
+  describe("a pipeline from the release's form", () => {
     if (missing) {
       it.skip(`left out: git can't show the release. ${missing}`, () => {});
       return;
