@@ -19,6 +19,7 @@ const { parseArgs } = require('node:util');
 const { withPortal } = require('./lib/adoptedPortal');
 const { versionsFor, withResolutions } = require('./lib/adoption');
 const { run } = require('./lib/commands');
+const { NEWEST_HOST_NODE, ensureHostNode } = require('./lib/hostNode');
 const { SOURCES } = require('./lib/packageSources');
 const { until } = require('./lib/product');
 const { durations, seconds, step } = require('./lib/progress');
@@ -27,7 +28,7 @@ const { onStopSignals } = require('./lib/signals');
 const { Supervisor } = require('./lib/Supervisor');
 const { runInTerminal } = require('./lib/terminal');
 const cluster = require('./lib/testCluster');
-const { install } = require('./lib/toolchain');
+const { install, toolsFor } = require('./lib/toolchain');
 
 const PORTS = {
   cluster: 23100,
@@ -192,8 +193,13 @@ async function test(options, temporary, signal) {
     AGENT_WORKLOADS_PORT_BASE: String(PORTS.cluster),
   });
   const tools = await install(settings, signal);
+  const host = toolsFor(
+    await step(`getting Node.js ${NEWEST_HOST_NODE} for the Backstage`, () =>
+      ensureHostNode(NEWEST_HOST_NODE),
+    ),
+  );
   const env = {
-    ...withYarn(tools.env, temporary),
+    ...withYarn(host.env, temporary),
     AGENT_WORKLOADS_DATA_DIR: settings.dataDir,
     AGENT_WORKLOADS_PORT_BASE: String(PORTS.cluster),
     BACKSTAGE_APP_NAME: 'my-backstage',
@@ -269,7 +275,10 @@ async function test(options, temporary, signal) {
     }
     await step('starting the cluster', async () => {
       const [npm, ...args] = guided('npm run dev-cluster');
-      supervisor.start('dev-cluster', npm, args, env);
+      supervisor.start('dev-cluster', npm, args, {
+        ...env,
+        PATH: tools.env.PATH,
+      });
       const file = join(settings.dataDir, 'backstage.yaml');
       await until('The cluster', async () => fs.existsSync(file), {
         timeoutMs: 300_000,

@@ -9,6 +9,7 @@ import { freePort } from '@agent-workloads/dev-cluster/test/ports';
 import { chromium, type Browser, type Page } from '@playwright/test';
 import { build } from 'esbuild';
 import { stringify } from 'yaml';
+import { ensureHostNode } from '../../scripts/lib/hostNode';
 import { EmbeddedCluster } from '../contract/EmbeddedCluster';
 import type { Host } from './installHost';
 import { ROOT, type Workspace } from './Workspace';
@@ -62,7 +63,7 @@ export class RunningHost {
       platform: 'node',
       packages: 'external',
     });
-    const backend = spawn(process.execPath, ['main.cjs'], {
+    const backend = spawn(await ensureHostNode(), ['main.cjs'], {
       cwd: this.folder,
       // An inherited NODE_PATH could provide packages that the host lacks.
       env: { PATH: process.env.PATH, NODE_OPTIONS: '--no-node-snapshot' },

@@ -4,6 +4,8 @@ import { cp, mkdir, mkdtemp, readdir, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
+import { ensureHostNode } from '../../scripts/lib/hostNode';
+import { toolsFor } from '../../scripts/lib/toolchain';
 import { readCodeBlocks } from '../readCodeBlocks';
 import { chooseVersion } from './chooseVersion';
 
@@ -34,11 +36,12 @@ export class Workspace {
     return new Workspace(folder);
   }
 
-  /** Runs a shell script. Global npm packages are installed into this workspace. */
+  /** Runs a shell script with the hosts' Node.js. Global npm packages are installed into this workspace. */
   async run(script: string, cwd: string): Promise<string> {
+    const host = toolsFor(await ensureHostNode());
     const env = {
-      ...process.env,
-      PATH: [join(this.folder, 'bin'), process.env.PATH].join(delimiter),
+      ...host.env,
+      PATH: [join(this.folder, 'bin'), host.env.PATH].join(delimiter),
       npm_config_prefix: this.folder,
       YARN_NODE_LINKER: 'node-modules',
       YARN_ENABLE_IMMUTABLE_INSTALLS: 'false',

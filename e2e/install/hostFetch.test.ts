@@ -12,8 +12,8 @@ import {
 } from '@agent-workloads/dev-cluster/test/loopbackCertificate';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
+import { ensureHostNode } from '../../scripts/lib/hostNode';
 import { createPortal } from './createPortal';
-import { ensureNode22 } from './ensureNode22';
 
 /** Enough for the download, and for a busy machine. */
 const TIMEOUT_MS = 300_000;
@@ -54,7 +54,7 @@ async function probe(
 }
 
 beforeAll(async () => {
-  node = await ensureNode22();
+  node = await ensureHostNode();
   portal = await createPortal();
   await writeFile(join(portal, 'ca.pem'), CERTIFICATE);
   originUrl = `https://${await listen(origin)}`;

@@ -8,6 +8,7 @@ import { build } from 'esbuild';
 import { JSDOM } from 'jsdom';
 import { stringify } from 'yaml';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { ensureHostNode } from '../../scripts/lib/hostNode';
 import { createPortal, root, tarballs } from './createPortal';
 
 const run = promisify(execFile);
@@ -121,7 +122,7 @@ it(
     );
     let words = '';
     backend = spawn(
-      process.execPath,
+      await ensureHostNode(),
       [
         '--require',
         join(root, 'node_modules/@backstage/cli/config/nodeTransform.cjs'),

@@ -8,10 +8,12 @@ const fs = require('node:fs');
 const { join } = require('node:path');
 const { run } = require('./commands');
 const { EXHAUSTIVE_TAG } = require('./exhaustiveTests');
+const { ensureHostNode } = require('./hostNode');
 const ProgressReporter = require('./jestProgress');
 const { claimPlace, startProduct } = require('./product');
 const { playwrightCounts, testCounts, withReport } = require('./reports');
 const { NODE_OPTIONS, inRoot, readSettings } = require('./settings');
+const { toolsFor } = require('./toolchain');
 const { WORKERS } = require('./workers');
 
 const ONE_PASSED = { passed: 1, failed: 0 };
@@ -182,17 +184,39 @@ function browser(context) {
   return runPlaywright('browser', filters, context);
 }
 
+const INSTALLER_TESTS = /^(addToBackstage|adoption|connectNamespace)\./;
+
+/** Runs a command of the installer, which has the Node.js of somebody else's Backstage. */
+async function runOnHostNode({ run: runCommand }, args) {
+  const { node, env } = toolsFor(await ensureHostNode());
+  return runCommand(node, args, { PATH: env.PATH, NODE_OPTIONS });
+}
+
+async function packages(context) {
+  await runOnHostNode(context, [inRoot('scripts/pack.js')]);
+  return ONE_PASSED;
+}
+
 /** Runs the tests of the scripts with Node's own test runner. */
-async function scripts({ tools, run: runCommand }) {
+async function scripts(context) {
   const folder = inRoot('scripts/test');
-  const files = fs.readdirSync(folder).map(name => join(folder, name));
-  const output = await runCommand(tools.node, [
+  const { installer = [], others = [] } = Object.groupBy(
+    fs.readdirSync(folder),
+    name => (INSTALLER_TESTS.test(name) ? 'installer' : 'others'),
+  );
+  const toArguments = names => [
     '--test',
     '--test-reporter=tap',
-    ...files,
-  ]);
+    ...names.map(name => join(folder, name)),
+  ];
+  const output = [
+    await context.run(context.tools.node, toArguments(others)),
+    await runOnHostNode(context, toArguments(installer)),
+  ].join('\n');
   const count = name =>
-    Number(new RegExp(`^# ${name} (\\d+)$`, 'm').exec(output)?.[1] ?? 0);
+    output
+      .matchAll(new RegExp(`^# ${name} (\\d+)$`, 'gm'))
+      .reduce((sum, [, number]) => sum + Number(number), 0);
   const skipped = [...output.matchAll(/^\s*ok \d+ - (.*) # SKIP (.*)$/gm)].map(
     ([, name, reason]) => `${name} (${reason})`,
   );
@@ -227,9 +251,11 @@ async function sweep({ tools, run: runCommand }) {
 
 const STAGES = {
   types: withDeclarations(async () => ONE_PASSED),
-  packages: withDeclarations(
-    check(process.execPath, inRoot('scripts/pack.js')),
+  'host-types': check(
+    'npm',
+    ...['run', '--silent', 'tsc', '--', '--project', 'tsconfig.host.json'],
   ),
+  packages: withDeclarations(packages),
   install: vitest('install', ['install']),
   generated: check(process.execPath, inRoot('scripts/generate.js'), '--check'),
   compatibility,

@@ -1,5 +1,5 @@
 'use strict';
-/** Prepares Node, the packages, the bundle of the steps and the pages. It fetches or builds only after changes. */
+/** Prepares the packages, the bundle of the steps and the pages. It fetches or builds only after changes. */
 const { spawnSync } = require('node:child_process');
 const { createHash } = require('node:crypto');
 const fs = require('node:fs');
@@ -8,19 +8,9 @@ const { delimiter, dirname, join, resolve } = require('node:path');
 const { run } = require('./commands');
 const { claimFolder } = require('./dataFolder');
 const { assertDiskSpace } = require('./diskSpace');
+const { OLDEST_NODE, assertNodeVersion } = require('./nodeVersion');
 const { step } = require('./progress');
 const { NODE_OPTIONS, exists, inRoot, root } = require('./settings');
-
-const FETCHED_NODE = '.tools/node_modules/node/bin/node';
-/** The package `node` fetches one of these with a script, and many companies let npm run no scripts. */
-const SYSTEM = `${process.platform}-${process.arch}`;
-const NODE_PACKAGE = `node-${SYSTEM === 'darwin-arm64' ? 'bin-' : ''}${SYSTEM}`;
-
-/** Backstage needs Node 22 or 24. jsdom 31 needs at least these minor versions. */
-function isRecent(version) {
-  const [major, minor] = version.split('.').map(Number);
-  return (major === 24 && minor >= 15) || (major === 22 && minor >= 22);
-}
 
 /** Returns the folder with `include/node`, so that native modules build without the network. */
 function headersOf(node) {
@@ -30,39 +20,16 @@ function headersOf(node) {
     : undefined;
 }
 
-function environmentFor(node) {
+/** Returns a Node.js, and the environment in which commands find it first. */
+function toolsFor(node) {
   const path = [dirname(node), inRoot('node_modules/.bin'), process.env.PATH];
   const headers = headersOf(node);
-  return {
+  const env = {
     ...process.env,
     PATH: path.filter(Boolean).join(delimiter),
     ...(headers && { npm_config_nodedir: headers }),
   };
-}
-
-/** Returns the Node that runs everything. Fetches one from npm if the current one is too old. */
-async function ensureNode({ logsDir }, signal) {
-  if (isRecent(process.versions.node)) {
-    return { node: process.execPath, env: environmentFor(process.execPath) };
-  }
-  const node = inRoot(FETCHED_NODE);
-  if (!exists(FETCHED_NODE) || !headersOf(node)) {
-    await step(`getting Node 24 (this is ${process.version})`, () =>
-      run(
-        'npm',
-        [
-          'i',
-          '--prefix',
-          inRoot('.tools'),
-          '--no-audit',
-          '--no-fund',
-          `node@npm:${NODE_PACKAGE}@24`,
-        ],
-        { env: process.env, logFile: join(logsDir, 'node.log'), signal },
-      ),
-    );
-  }
-  return { node, env: environmentFor(node) };
+  return { node, env };
 }
 
 /** Leaves out links that lead nowhere, such as an editor's lock files. */
@@ -143,7 +110,7 @@ function checkDisks({ dataDir }) {
 async function ensureInstalled({ node, env }, { logsDir }, signal) {
   const stamp = inRoot('node_modules/.agent-workloads-install');
   // Nothing is compiled, so the packages fit every Node of this system.
-  const digest = digestOf(packageFiles(), SYSTEM);
+  const digest = digestOf(packageFiles(), process.platform, process.arch);
   if (readStamp(stamp) === digest) return;
   await step('installing packages', say =>
     run(node, [findYarn(), 'install', '--immutable'], {
@@ -230,11 +197,12 @@ async function ensurePages(context) {
   );
 }
 
-/** Prepares Node and the packages. This is enough to compile and to pack. */
-async function install(settings, signal) {
+/** Installs the packages. This is enough to compile and to pack. */
+async function install(settings, signal, oldestNode = OLDEST_NODE) {
+  assertNodeVersion(process.versions.node, oldestNode);
   claimFolder(settings);
   checkDisks(settings);
-  const tools = await ensureNode(settings, signal);
+  const tools = toolsFor(process.execPath);
   await ensureInstalled(tools, settings, signal);
   return tools;
 }
@@ -275,9 +243,9 @@ async function prepare(settings, signal) {
 }
 
 module.exports = {
-  NODE_PACKAGE,
   install,
   prepare,
   prepareCluster,
   prepareStart,
+  toolsFor,
 };

@@ -30,7 +30,7 @@ const TEMPLATES = join(__dirname, '../../../templates/pipeline-environment');
 /** Node then refuses to start other programs, like the image of the steps, which has none. */
 const NO_COMMANDS = {
   NODE_OPTIONS:
-    '--permission --allow-fs-read=* --allow-fs-write=* --allow-worker',
+    '--permission --allow-fs-read=* --allow-fs-write=* --allow-worker --allow-net',
 };
 
 /** The shipped pipeline, as the documentation shows it. */

@@ -38,7 +38,7 @@ export async function openPgFront(dsn: string): Promise<PgFront> {
         statements.push(body.toString('utf8').replace(/\0$/, ''));
       }
     });
-    client.on('data', chunk => {
+    client.on('data', (chunk: Buffer) => {
       read(chunk);
       onward.write(chunk);
     });

@@ -1120,7 +1120,7 @@ export class AgentWorkloadsClient {
     options?: RequestOptions,
   ): Promise<Output<P, M>> {
     const response = await this.#send(method, path, input, options);
-    return response.json();
+    return (await response.json()) as Output<P, M>;
   }
 
   async #send<P extends Path, M extends Method>(

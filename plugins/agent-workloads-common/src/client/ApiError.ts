@@ -17,7 +17,9 @@ export class ApiError extends Error {
 /** Reads Backstage's error body. Uses the status if there is none, e.g. in an answer of a proxy. */
 export async function refusal(response: Response): Promise<ApiError> {
   const { status, statusText } = response;
-  const body = await response.json().catch(() => undefined);
+  const body = (await response.json().catch(() => undefined)) as
+    | { error?: { name?: string; message?: unknown } }
+    | undefined;
   const { name, message } = body?.error ?? {};
   return typeof message === 'string'
     ? new ApiError(status, message, name)

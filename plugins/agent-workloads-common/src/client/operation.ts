@@ -35,7 +35,7 @@ export function pathOf(
       [value]
         .flat()
         .filter(each => each !== undefined && each !== '')
-        .map(each => [name, String(each)]),
+        .map((each): [string, string] => [name, String(each)]),
   );
   return query.length > 0 ? `${path}?${new URLSearchParams(query)}` : path;
 }

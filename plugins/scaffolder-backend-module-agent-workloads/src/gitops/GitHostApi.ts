@@ -98,7 +98,7 @@ export class GitHostApi {
       headers: token ? { authorization: `Bearer ${token}` } : {},
       signal,
     });
-    if (response.ok) return response.json();
+    if (response.ok) return (await response.json()) as T;
     const isLimited =
       response.status === 429 || /rate limit/i.test(await response.text());
     throw new Error(
