@@ -1,5 +1,4 @@
 import type { Listing } from '../model/facts';
-import { groupBy } from './groupBy';
 import {
   gtinKey,
   haveDifferentGtins,
@@ -31,7 +30,7 @@ export function buildRows(listings: readonly Listing[]): Row[] {
   const byName = (listing: Listing) =>
     isPlan(listing) ? undefined : nameKey(listing);
   for (const keyOf of [gtinKey, byName, byModel]) {
-    const groups = groupBy<Listing, unknown>(listings, keyOf);
+    const groups = Map.groupBy<unknown, Listing>(listings, keyOf);
     groups.delete(undefined);
     for (const group of groups.values()) {
       const [first, ...others] = unambiguous(group);
@@ -51,7 +50,7 @@ export function buildRows(listings: readonly Listing[]): Row[] {
 
 /** If a shop has two listings with one key, nobody knows which of them the other shops mean. */
 function unambiguous(group: readonly Listing[]): Listing[] {
-  return [...groupBy(group, shopUrl).values()]
+  return [...Map.groupBy(group, shopUrl).values()]
     .filter(({ length }) => length === 1)
     .flat();
 }
@@ -96,7 +95,7 @@ export function comparePrices({ listings }: Row): Verdict {
     };
   const known = priced.filter(({ currency }) => currency);
   const [compared = []] = [
-    ...groupBy(known, ({ currency }) => currency).values(),
+    ...Map.groupBy(known, ({ currency }) => currency).values(),
   ].sort((a, b) => b.length - a.length);
   if (compared.length < 2) {
     const why = known.length < priced.length ? 'unclear-currency' : 'currency';

@@ -1,6 +1,5 @@
 import { currenciesOf } from '../extract/currencies';
 import type { FactsPage, Listing } from '../model/facts';
-import { groupBy } from './groupBy';
 import { gtinKey, nameKey } from './identity';
 
 /** One listing for each product of a site. A product's own page wins over its tile on a category page. */
@@ -34,7 +33,7 @@ function borrowCurrency(
   pages: readonly FactsPage[],
 ): (listing: Listing) => Listing {
   const known = new Map(
-    [...groupBy(pages, ({ site }) => site)].map(([site, same]) => [
+    [...Map.groupBy(pages, ({ site }) => site)].map(([site, same]) => [
       site,
       [
         ...new Set(
@@ -74,7 +73,7 @@ function uniqueBy(
   listings: readonly Listing[],
   keyOf: (listing: Listing) => string,
 ): Listing[] {
-  return [...groupBy(listings, keyOf).values()].flatMap(same => {
+  return [...Map.groupBy(listings, keyOf).values()].flatMap(same => {
     const gtins = new Set<string | undefined>();
     return same.filter((listing, index) => {
       const gtin = gtinKey(listing);

@@ -1,6 +1,5 @@
 import type { FactsFile, NothingFound } from '../model/facts';
 import { pageName } from '../synthesis/markdown';
-import { groupBy } from './groupBy';
 import { shorten } from '../shorten';
 
 /** The portal keeps no longer text. */
@@ -24,7 +23,7 @@ export function explainNothingFound(
 
 /** Names each reason once, with as many of its pages as there is room for. */
 export function describeNothingFound({ pages, limits }: NothingFound): string {
-  const reasons = [...groupBy(pages, ({ reason }) => reason)];
+  const reasons = [...Map.groupBy(pages, ({ reason }) => reason)];
   const say = (most: number) =>
     [
       ...reasons.map(
@@ -40,7 +39,7 @@ export function describeNothingFound({ pages, limits }: NothingFound): string {
 }
 
 function describePages(pages: NothingFound['pages'], most: number): string {
-  return [...groupBy(pages, ({ site }) => site)]
+  return [...Map.groupBy(pages, ({ site }) => site)]
     .map(([site, group]) => {
       const count = group.length === 1 ? '1 page' : `${group.length} pages`;
       const names = group.slice(0, most).map(({ url }) => nameIn(site, url));

@@ -1,7 +1,6 @@
 import type { FactsFile, FactsPage, PageWithoutRow } from '../model/facts';
 import type { PageFacts } from '../model/pageFacts';
 import { toPageKey } from '../scrape/links';
-import { groupBy } from './groupBy';
 
 export type ReadablePage = FactsPage & { facts: PageFacts };
 
@@ -44,9 +43,9 @@ export function identifyPage({ finalUrl, content }: FactsPage): string {
 export function listReadablePages({
   pages,
 }: Pick<FactsFile, 'pages'>): ReadablePage[] {
-  return [...groupBy(pages.filter(isReadable), identifyPage).values()].flatMap(
-    same => same.slice(0, 1),
-  );
+  return [
+    ...Map.groupBy(pages.filter(isReadable), identifyPage).values(),
+  ].flatMap(same => same.slice(0, 1));
 }
 
 function isReadable(page: FactsPage): page is ReadablePage {

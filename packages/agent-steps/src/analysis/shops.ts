@@ -1,5 +1,4 @@
 import type { Listing } from '../model/facts';
-import { groupBy } from './groupBy';
 import { nameKey } from './identity';
 
 /**
@@ -10,7 +9,7 @@ export function assignShops(
   targets: readonly string[],
   listings: readonly Listing[],
 ): Map<string, string> {
-  const byHost = groupBy(targets, hostName);
+  const byHost = Map.groupBy(targets, hostName);
   const shops = new Map<string, string>();
   for (const group of byHost.values()) {
     const comparesFolders =
@@ -25,7 +24,7 @@ export function assignShops(
 }
 
 function repeatProducts(listings: readonly Listing[]): boolean {
-  return [...groupBy(listings, nameKey).values()].some(
+  return [...Map.groupBy(listings, nameKey).values()].some(
     same => new Set(same.map(({ site }) => site)).size > 1,
   );
 }

@@ -1,4 +1,3 @@
-import { groupBy } from '../analysis/groupBy';
 import { haveSameBilling, isPlan, planKey } from '../analysis/identity';
 import type { Listing } from '../model/facts';
 
@@ -10,7 +9,7 @@ export function findPlansOnOtherBilling(
 ): Set<Listing> {
   const plans = current.filter(isPlan);
   const offered = new Set(plans.map(planKey));
-  const byPage = groupBy(plans, ({ url }) => url);
+  const byPage = Map.groupBy(plans, ({ url }) => url);
   const earlier = new Map(pairs.map(([before, after]) => [after, before]));
   return new Set(
     absent.filter(isPlan).filter(plan => {

@@ -1,4 +1,3 @@
-import { groupBy } from '../analysis/groupBy';
 import {
   gtinKey,
   haveDifferentGtins,
@@ -28,8 +27,8 @@ export function pairListings<Before extends Listing, After extends Listing>(
   const pairs: Array<[Before, After]> = [];
   const [restBefore, restAfter] = [new Set(before), new Set(after)];
   for (const keyOf of [...KEYS, byOwnPage(before, after)]) {
-    const earlier = groupBy([...restBefore], keyOf);
-    for (const [key, later] of groupBy([...restAfter], keyOf)) {
+    const earlier = Map.groupBy([...restBefore], keyOf);
+    for (const [key, later] of Map.groupBy([...restAfter], keyOf)) {
       const candidates = key === undefined ? [] : earlier.get(key) ?? [];
       const [[a], [b]] = [candidates, later];
       if (!a || !b || candidates.length > 1 || later.length > 1) continue;
@@ -47,7 +46,7 @@ function byOwnPage(...runs: Array<readonly Listing[]>): KeyOf {
   const keyOf = (listing: Listing) => `${variantKey(listing)} ${listing.url}`;
   const shared = new Set(
     runs.flatMap(listings =>
-      [...groupBy(listings, keyOf)]
+      [...Map.groupBy(listings, keyOf)]
         .filter(([, same]) => same.length > 1)
         .map(([key]) => key),
     ),

@@ -1,6 +1,5 @@
 import { z } from 'zod';
 import { buildRows } from '../analysis/compare';
-import { groupBy } from '../analysis/groupBy';
 import { isPlan, nameKey } from '../analysis/identity';
 import { shopName, shopUrl } from '../analysis/shops';
 import type { Listing } from '../model/facts';
@@ -16,7 +15,7 @@ export function chooseCandidates(listings: readonly Listing[]): Listing[] {
   const shops = new Set(listings.map(shopUrl));
   // The model sees little more than names, so it would match these by the name alone.
   const sharedTiers = new Set(
-    [...groupBy(listings.filter(isPlan), nameKey).values()]
+    [...Map.groupBy(listings.filter(isPlan), nameKey).values()]
       .filter(same => new Set(same.map(shopUrl)).size > 1)
       .flat(),
   );

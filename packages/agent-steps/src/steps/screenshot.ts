@@ -12,7 +12,6 @@ import type { ScreenshotOptions } from '../options';
 import type { Log, PageBrowser, Shot } from '../ports';
 import { describeError, StepError } from '../StepError';
 import type { WorkFolder } from '../WorkFolder';
-import { groupBy } from '../analysis/groupBy';
 import { shorten } from '../shorten';
 
 const MAX_PNG_BYTES = 8 * 1024 * 1024;
@@ -41,7 +40,7 @@ export async function screenshot(
 /** Target URLs first. Then one page per target URL in turn, in the order of the crawl. */
 export function choosePages(pages: readonly Page[], limit: number): Page[] {
   const fetched = pages.filter(({ outcome }) => outcome === 'fetched');
-  const bySeed = groupBy(fetched, ({ seed }) => seed);
+  const bySeed = Map.groupBy(fetched, ({ seed }) => seed);
   const queues = [...bySeed.values()].map(queue =>
     [...queue].sort((a, b) => a.depth - b.depth),
   );

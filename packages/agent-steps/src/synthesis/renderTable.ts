@@ -11,7 +11,6 @@ import {
   isSoldOut,
 } from '../analysis/format';
 import { findDoubt } from '../analysis/doubts';
-import { groupBy } from '../analysis/groupBy';
 import { isPlan } from '../analysis/identity';
 import { shopName, shopUrl } from '../analysis/shops';
 import { listDoubtful } from '../analysis/siteAnalysis';
@@ -141,7 +140,7 @@ export function describeVerdict(verdict: Verdict): string {
 
 /** One row for each reason and shop. */
 export function renderDoubts(facts: FactsFile): string[] {
-  const groups = groupBy(
+  const groups = Map.groupBy(
     listDoubtful(facts),
     listing => `${shopUrl(listing)} ${findDoubt(listing)}`,
   );

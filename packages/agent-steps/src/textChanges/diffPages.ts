@@ -1,4 +1,3 @@
-import { groupBy } from '../analysis/groupBy';
 import { identifyPage } from '../analysis/readablePages';
 import type { PublishedPage, TextBaseline } from '../model/baseline';
 import type { FactsPage } from '../model/facts';
@@ -74,7 +73,7 @@ export function diffPages(
   );
   const results = [
     // Of several addresses of one page, the one that the baseline knows stands for all.
-    ...[...groupBy(withText, identifyPage).values()]
+    ...[...Map.groupBy(withText, identifyPage).values()]
       .flatMap(
         same => same.find(({ url }) => findEarlier(url)) ?? same[0] ?? [],
       )

@@ -1,4 +1,3 @@
-import { groupBy } from '../analysis/groupBy';
 import type { SectionChange } from '../model/textChanges';
 import { indexHeadings, type Section } from './splitSections';
 
@@ -12,7 +11,7 @@ export function findRegrouped(
   after: readonly Section[],
 ): SectionChange[] {
   const [earlier, later] = [listChildren(before), listChildren(after)];
-  const left = groupBy(subtract(earlier, later), ({ text }) => text);
+  const left = Map.groupBy(subtract(earlier, later), ({ text }) => text);
   const [inBefore, inAfter] = [indexHeadings(before), indexHeadings(after)];
   return subtract(later, earlier).flatMap(({ text, heading, parent }) => {
     const previous = left.get(text)?.shift()?.parent;

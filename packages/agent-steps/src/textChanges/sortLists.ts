@@ -1,5 +1,3 @@
-import { groupBy } from '../analysis/groupBy';
-
 const LIST = /^- .*(?:\n(?:- | {2}).*)*/gm;
 const TABLE_BODY = /^(?<= --- \|\n)\|.*(?:\n\|.*)*/gm;
 /** An item that ends with a colon, or a row that has only its first cell. */
@@ -50,7 +48,9 @@ function sortShared(text: string, shared: ReadonlySet<string>): string {
 /** Items don't pass a caption, because another group gives them another meaning. */
 function sortItems(items: string[], shared: ReadonlySet<string>): string[] {
   let group = 0;
-  const groups = groupBy(items, item => (CAPTION.test(item) ? ++group : group));
+  const groups = Map.groupBy(items, item =>
+    CAPTION.test(item) ? ++group : group,
+  );
   return [...groups.values()].flatMap(([first = '', ...rest]) =>
     CAPTION.test(first)
       ? [first, ...sortGroup(rest, shared)]
@@ -60,7 +60,7 @@ function sortItems(items: string[], shared: ReadonlySet<string>): string[] {
 
 function sortGroup(items: string[], shared: ReadonlySet<string>): string[] {
   // In a column of a comparison, such as ✓ ✗ ✓ or "Yes, No, No", the position is the meaning.
-  const movable = [...groupBy(items, toKey)]
+  const movable = [...Map.groupBy(items, toKey)]
     .filter(
       ([key, same]) =>
         shared.has(key) && same.length === 1 && /\p{L}/u.test(key),

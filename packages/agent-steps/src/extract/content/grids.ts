@@ -1,4 +1,3 @@
-import { groupBy } from '../../analysis/groupBy';
 import { normalizeTable } from './tables';
 import {
   type ContentElement,
@@ -127,7 +126,7 @@ export function convertGrid(nodes: ContentNode[]): ContentNode[] {
 /** The centers of the cells that most rows share. */
 function findColumns(rows: ContentElement[][]): number[] | undefined {
   const [aligned = []] = [
-    ...groupBy(
+    ...Map.groupBy(
       rows.filter(
         ({ length }) => length >= MIN_COLUMNS && length <= MAX_COLUMNS,
       ),

@@ -1,4 +1,3 @@
-import { groupBy } from '../../core/domain/groupBy';
 import { observeTiming } from '../../core/domain/job/findStartProblem';
 import { DAY_MS } from '../../core/domain/time';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
@@ -48,7 +47,7 @@ export class JobCheck {
     this.#firstSeen = firstSeen;
     const jobs = await this.#saveObservations(checked, now);
     const errors: unknown[] = [];
-    for (const owned of groupBy(jobs, job => job.recipient).values())
+    for (const owned of Map.groupBy(jobs, job => job.recipient).values())
       for (const notice of planNotices(owned, now)) {
         signal.throwIfAborted();
         await this.#send(notice, signal).catch(error => errors.push(error));

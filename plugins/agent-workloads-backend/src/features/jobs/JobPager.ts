@@ -6,7 +6,6 @@ import {
 import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
 import { paginateRows } from '../../core/api/workloads/paginateRows';
 import type { CronWorkflow } from '../../core/domain/argo/cronWorkflow';
-import { groupBy } from '../../core/domain/groupBy';
 import { assessJob } from '../../core/domain/job/assessJob';
 import {
   formatJobKey,
@@ -150,7 +149,7 @@ export class JobPager {
   /** Leaves out the CronWorkflows that start their runs, and have neither a failure nor a slow run. */
   async #findSuspects(all: readonly Row[], now: Date): Promise<Row[]> {
     const suspects: Row[][] = [];
-    for (const [store, rows] of groupBy(all, row => row.store)) {
+    for (const [store, rows] of Map.groupBy(all, row => row.store)) {
       const failing = await this.#services.jobs.listFailing(store.clusterUid);
       const slow = listSlowJobs(this.#services, store);
       const keys = new Set([...failing, ...slow].map(formatJobKey));
@@ -169,7 +168,7 @@ export class JobPager {
   /** Leaves out a CronWorkflow that has just been deleted. */
   async #load(all: readonly Row[]): Promise<Map<Row, LiveJob>> {
     const jobs = new Map<Row, LiveJob>();
-    for (const [store, rows] of groupBy(all, row => row.store)) {
+    for (const [store, rows] of Map.groupBy(all, row => row.store)) {
       const records = await this.#services.jobs.getAll(store.clusterUid, rows);
       const sources = toJobSources(this.#services, store, records, rows);
       for (const row of rows) {

@@ -1,5 +1,4 @@
 import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
-import { groupBy } from '../../core/domain/groupBy';
 import { MIN_STUCK_MS } from '../../core/domain/job/findStuckRun';
 import {
   formatJobKey,
@@ -33,7 +32,7 @@ export function toJobSources(
   return {
     store,
     records: new Map(records.map(each => [formatJobKey(each), each])),
-    workloads: groupBy(workloads, live =>
+    workloads: Map.groupBy(workloads, live =>
       formatJobKey(getWorkloadJobKey(live)),
     ),
   };

@@ -2,7 +2,6 @@ import type { RetryPreview } from '@agent-workloads/backstage-plugin-agent-workl
 import { isInExitHandler } from '../../core/domain/argo/nodes/locateNode';
 import type { NodeReset } from '../../core/domain/argo/nodes/resetNodes';
 import { isGroupTemplate } from '../../core/domain/argo/templates/calls';
-import { groupBy } from '../../core/domain/groupBy';
 import type { Run } from '../../core/domain/run/Run';
 import type { ReleasedSteps } from '../../core/domain/run/suspend/listReleasedSteps';
 
@@ -21,12 +20,13 @@ export function listRetriedSteps(
   const steps = graph.filter(
     ({ id, phase }) => removed.has(id) || phase === 'NotStarted',
   );
-  const byKind = groupBy(steps, (step): Kind => {
+  const byKind = Map.groupBy(steps, (step): Kind => {
     if (['NotStarted', 'Omitted', 'Skipped'].includes(step.phase))
       return 'laterSteps';
     return isInExitHandler(step) ? 'exitHandlers' : 'failedSteps';
   });
-  const byName = (kind: Kind) => groupBy(byKind.get(kind) ?? [], getStepName);
+  const byName = (kind: Kind) =>
+    Map.groupBy(byKind.get(kind) ?? [], getStepName);
   const failed = byName('failedSteps');
   const exitHandlers = [...byName('exitHandlers').keys()];
   // The graph has no planned steps inside a loop or another WorkflowTemplate.

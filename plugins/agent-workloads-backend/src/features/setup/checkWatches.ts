@@ -1,5 +1,4 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { groupBy } from '../../core/domain/groupBy';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { listNamespaces } from '../../core/kube/namespaces/listNamespaces';
 import { skippedCheck } from '../provisioning';
@@ -18,7 +17,7 @@ export function checkWatches(store: ClusterStore): SetupLine[] {
       ? { name, reason, message }
       : [];
   });
-  return [...groupBy(failures, ({ message }) => message)].map(
+  return [...Map.groupBy(failures, ({ message }) => message)].map(
     ([message, group]) => {
       const names = group.slice(0, MAX_NAMES).map(({ name }) => name);
       const more = group.length - names.length;

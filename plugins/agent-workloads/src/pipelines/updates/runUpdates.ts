@@ -153,13 +153,6 @@ function formatSchemaErrors(body: string): string {
   }
 }
 
-function groupBy<T>(items: readonly T[], getKey: (item: T) => string): T[][] {
-  const groups = new Map<string, T[]>();
-  for (const item of items)
-    groups.set(getKey(item), [...(groups.get(getKey(item)) ?? []), item]);
-  return [...groups.values()];
-}
-
 /**
  * Runs the planned updates, and starts no more after the first failure. Each cluster has its own config, so in each one
  * an environment must succeed alone before the others follow.
@@ -201,14 +194,14 @@ export async function runUpdates(
       : Number(
           group.every(({ pipeline, form }) => pipeline ?? form?.pullRequest),
         );
-  const groups = groupBy(
-    updates.filter(({ state }) => state === 'ready'),
-    toEnvironmentKey,
-  ).sort((a, b) => rank(a) - rank(b));
-  for (const queue of groupBy(
+  const ready = updates.filter(({ state }) => state === 'ready');
+  const groups = [...Map.groupBy(ready, toEnvironmentKey).values()].sort(
+    (a, b) => rank(a) - rank(b),
+  );
+  for (const queue of Map.groupBy(
     groups,
     group => `${group[0]?.cluster} ${rank(group) === 2}`,
-  )) {
+  ).values()) {
     let first = queue.shift();
     while (first && !(await runGroup(first))) first = queue.shift();
     await forEachLimited(queue, async group => {

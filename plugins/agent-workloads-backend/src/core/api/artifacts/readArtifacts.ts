@@ -45,7 +45,6 @@ import {
   NOT_IN_BUCKET,
 } from './describeUnreadArtifact';
 import { isLogArtifact } from '../../domain/run/stepLog';
-import { groupBy } from '../../domain/groupBy';
 import { addPackedFiles } from './addPackedFiles';
 import { noteSharedKeys } from './noteSharedKeys';
 import { isArchive, readArchive, type ArchiveContents } from './readArchive';
@@ -281,7 +280,7 @@ async function listStoredFiles(
   onlyNodeId: string | undefined,
 ): Promise<{ files: BrowsableFile[]; cut: Set<string> }> {
   const { artifactCache } = context;
-  const steps = groupBy(
+  const steps = Map.groupBy(
     (attempt.files?.artifacts ?? []).filter(
       artifact =>
         artifact.nodeId === (onlyNodeId ?? artifact.nodeId) &&

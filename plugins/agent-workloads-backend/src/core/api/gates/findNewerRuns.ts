@@ -6,7 +6,6 @@ import {
   selectSimilar,
 } from '../../domain/gate/gateTraits';
 import { describeNewerGate } from '../../domain/gate/newerRuns';
-import { groupBy } from '../../domain/groupBy';
 import type { GateOutline } from '../../policy/GateEvaluationStore';
 import type { AttemptRecord } from '../../storage/history/History';
 import type { ReadContext } from '../artifacts/readArtifacts';
@@ -66,7 +65,7 @@ export async function findNewerRuns(
       workflowUid !== gate.workflowUid && mayBeSameStep(own, traits),
   );
   const candidates = [
-    ...groupBy(others, ({ workflowUid }) => workflowUid).values(),
+    ...Map.groupBy(others, ({ workflowUid }) => workflowUid).values(),
   ].flatMap(same =>
     same.slice(0, 1).map(latest => ({
       ...latest,

@@ -5,7 +5,6 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { readArgoTitle } from '../../domain/argo/argoTitle';
 import type { WorkflowTemplate } from '../../domain/argo/types';
-import { groupBy } from '../../domain/groupBy';
 import type { Connection } from '../../domain/pipeline/connected/Connection';
 import { isConnectedPipeline } from '../../domain/pipeline/connected/listedTemplates';
 import { getTargetParameter } from '../../domain/pipeline/target';
@@ -79,7 +78,7 @@ export function paginatePipelines(
   const isNamed = ({ template }: FoundPipeline) =>
     words.has(template.metadata.name);
   const groups = [
-    ...groupBy(pipelines, each => `${each.namespace} ${each.store.name}`),
+    ...Map.groupBy(pipelines, each => `${each.namespace} ${each.store.name}`),
   ]
     .map(([key, items]) => ({
       key,

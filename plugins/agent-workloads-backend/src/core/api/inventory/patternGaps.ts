@@ -1,5 +1,4 @@
 import type { Gap } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { groupBy } from '../../domain/groupBy';
 import type { Connection } from '../../domain/pipeline/connected/Connection';
 import type { Clusters } from '../../kube/Clusters';
 import { findKnownConnection } from '../../kube/namespaces/getConnection';
@@ -35,7 +34,7 @@ export function summarizeByPattern<T extends Omit<Gap, 'message'>>(
 ): T[] {
   const getPattern = (entry: T) =>
     findKnownConnection(clusters, entry)?.pattern;
-  const groups = groupBy(
+  const groups = Map.groupBy(
     entries,
     entry => `${entry.cluster}/${getPattern(entry)}`,
   );

@@ -20,7 +20,6 @@ import {
   type TracedStep,
 } from '../run/runTrace';
 import { truncate } from '../text';
-import { groupBy } from '../groupBy';
 import { PROPOSAL_ARTIFACT } from '../contract/runFiles';
 import { type RunKind } from '../run/runKind';
 import { toDictionary } from '../toDictionary';
@@ -321,7 +320,7 @@ export function buildEvidence(
   files: readonly StoredFile[],
   proposal?: ProposalReading,
 ): Evidence {
-  const filesByStep = groupBy(files, stored => stored.nodeId);
+  const filesByStep = Map.groupBy(files, stored => stored.nodeId);
   return {
     workflowUid: run.uid,
     nodeId,

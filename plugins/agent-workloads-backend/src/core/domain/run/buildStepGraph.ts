@@ -13,7 +13,6 @@ import {
 } from '../argo/pods/findPodStartProblem';
 import { INIT_KILLED_PATTERN } from '../argo/pods/findFailureKind';
 import { truncate } from '../text';
-import { groupBy } from '../groupBy';
 import { hasFailed } from '../argo/nodes/hasFailed';
 
 export interface StepGraphOptions {
@@ -54,7 +53,7 @@ class NodeIndex {
           if (nodes[child]?.name.startsWith(`${node.name}(`))
             this.#tries.add(child);
     }
-    this.#items = groupBy(
+    this.#items = Map.groupBy(
       this.listLeaves(),
       ({ name }) => /^([^(]*)\(/.exec(name)?.[1],
     );

@@ -10,7 +10,6 @@ import {
 import { listFiles } from './listFiles';
 import { mapLimited } from './mapLimited';
 import { readFile } from './readFile';
-import { groupBy } from '../../domain/groupBy';
 
 /** No step writes a larger file list. */
 const MAX_BYTES = 1024 * 1024;
@@ -76,7 +75,7 @@ export async function readStepFiles(
         ? signal
         : AbortSignal.any([signal, AbortSignal.timeout(timeoutMs)]),
   });
-  const byStep = groupBy(artifacts, ({ nodeId }) => nodeId);
+  const byStep = Map.groupBy(artifacts, ({ nodeId }) => nodeId);
   return [
     ...[...entries].flatMap(([nodeId, list]) =>
       list.flatMap(entry => toStoredFiles(entry, byStep.get(nodeId) ?? [])),

@@ -1,5 +1,4 @@
 import { formatNames } from '../../../core/domain/formatNames';
-import { groupBy } from '../../../core/domain/groupBy';
 import { formatJobKey, type JobState } from '../../../core/domain/job/Job';
 import type { Payload } from '../../../core/wiring/NotificationSender';
 import { buildNotificationScope } from '../../notifications';
@@ -106,7 +105,7 @@ function describeJob(cluster: Cluster, job: CheckedJob, notice: Notice): Text {
 
 function describeJobs(cluster: Cluster, notice: Notice): Text {
   const { news, jobs } = notice;
-  const byTitle = groupBy(
+  const byTitle = Map.groupBy(
     jobs,
     ({ health }) => TITLES[health.state] ?? 'Failed runs',
   );

@@ -12,7 +12,6 @@ import {
   isUserOrGroup,
   type Launcher,
 } from '../../../domain/pipeline/connected/launchers';
-import { groupBy } from '../../../domain/groupBy';
 import {
   listRequesterReaders,
   REQUESTER_READER,
@@ -158,7 +157,7 @@ function whereOneOf(column: HistoryColumn, values: string[]): HistoryFilter[] {
 
 function whereInNamespaces(teams: readonly Team[]): HistoryFilter[] {
   return Array.from(
-    groupBy(teams, each => each.cluster),
+    Map.groupBy(teams, each => each.cluster),
     ([cluster, own]) => ({
       allOf: [
         { column: 'cluster', values: [cluster] },

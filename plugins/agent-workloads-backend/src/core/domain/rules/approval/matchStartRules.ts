@@ -1,6 +1,5 @@
 import { listScopes } from '../../argo/nodes/listScopes';
 import type { Workflow } from '../../argo/types';
-import { groupBy } from '../../groupBy';
 import {
   planStartedWorkflow,
   type PlannedLaunch,
@@ -50,7 +49,7 @@ export function joinGateRules(
   const mayAddApprovers = gates.every(rules =>
     rules.some(({ uncertain }) => !uncertain),
   );
-  return [...groupBy(gates.flat(), ({ name }) => name).values()].flatMap(
+  return [...Map.groupBy(gates.flat(), ({ name }) => name).values()].flatMap(
     same => {
       const rule = same.find(({ uncertain }) => !uncertain) ?? same[0];
       if (!rule) return [];

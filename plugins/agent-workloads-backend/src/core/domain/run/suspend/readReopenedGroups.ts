@@ -15,7 +15,6 @@ import type {
   ArgoTemplate,
   Workflow,
 } from '../../argo/types';
-import { groupBy } from '../../groupBy';
 import { getExitHook } from './decideNextSteps';
 import {
   createVariableReader,
@@ -60,7 +59,7 @@ export function readReopenedGroups(
 ): Array<ReopenedGroup | undefined> {
   const all = Object.values(nodes);
   const byName = new Map(all.map(node => [node.name, node]));
-  const byGroup = groupBy(all, ({ boundaryID = '' }) => boundaryID);
+  const byGroup = Map.groupBy(all, ({ boundaryID = '' }) => boundaryID);
   const readScopes = createScopeReader(workflow, nodes);
   const toVariables = createVariableReader(mayShow, SECRET);
   const globals = toVariables(listGlobals(workflow, nodes));
@@ -83,7 +82,7 @@ export function readReopenedGroups(
           : node.templateScope ?? LOCAL_SCOPE;
         if (!template || !scope) return undefined;
         const members = listMembers(node, byGroup.get(node.id) ?? []);
-        const byTask = groupBy(members, ({ task }) => task);
+        const byTask = Map.groupBy(members, ({ task }) => task);
         const values = readScopes(node)[0]?.values ?? [];
         const hasQueue =
           parallelism || template.parallelism || template.failFast;

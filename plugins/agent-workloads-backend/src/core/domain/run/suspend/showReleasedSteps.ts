@@ -1,5 +1,4 @@
 import type { NextStep } from '../../argo/next/followGroupInTemplate';
-import { groupBy } from '../../groupBy';
 import { truncate } from '../../text';
 import { withoutUndefined } from '../../withoutUndefined';
 import { MAX_LISTED_STEPS, type NextSteps } from './decideNextSteps';
@@ -16,10 +15,10 @@ const MAX_VALUE_LENGTH = 1000;
 export function showReleasedSteps(
   released: readonly ReleasedStep[],
 ): (key: string, step: NextStep) => ShownStep {
-  const byKey = groupBy(released, ({ path }) => splitPath(path).key);
+  const byKey = Map.groupBy(released, ({ path }) => splitPath(path).key);
   return (key, step) => {
     const calls = byKey.get(key) ?? [];
-    const byName = groupBy(calls, ({ path }) =>
+    const byName = Map.groupBy(calls, ({ path }) =>
       splitPath(path).inner.join(' / '),
     );
     const steps = [...byName]
@@ -49,7 +48,7 @@ function splitPath([node, first = '', ...rest]: readonly string[]): {
 
 /** Joins the items of a loop. */
 function mergeArguments(calls: readonly ReleasedStep[]): ShownArguments {
-  const byName = groupBy(
+  const byName = Map.groupBy(
     calls.flatMap(call => [...call.arguments]),
     ([name]) => name,
   );
