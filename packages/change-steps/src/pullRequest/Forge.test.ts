@@ -1,4 +1,4 @@
-import { rest } from 'msw';
+import { http, HttpResponse } from 'msw';
 import { setupServer } from 'msw/node';
 import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { Conflict } from '../StepError';
@@ -9,7 +9,7 @@ const HOST = 'https://git.example.test';
 const TOKEN = 'secret-token';
 
 const server = setupServer();
-beforeAll(() => server.listen({ onUnhandledRequest: 'error' }));
+beforeAll(() => server.listen({ onUnhandledFrame: 'error' }));
 afterEach(() => server.resetHandlers());
 afterAll(() => server.close());
 
@@ -24,17 +24,13 @@ function connect(provider: string, ...replies: Reply[]) {
   const calls: string[] = [];
   const bodies: unknown[] = [];
   server.use(
-    rest.all('*', async (request, respond, context) => {
-      calls.push(`${request.method} ${request.url.href.replace(HOST, '')}`);
+    http.all('*', async ({ request }) => {
+      calls.push(`${request.method} ${request.url.replace(HOST, '')}`);
       if (request.method !== 'GET') bodies.push(await request.json());
       const isSignedIn =
         request.headers.get('authorization') === `Bearer ${TOKEN}`;
       const { status = 200, headers = {}, json = {} } = replies.shift() ?? {};
-      return respond(
-        context.status(isSignedIn ? status : 401),
-        context.set(headers),
-        context.json(json),
-      );
+      return HttpResponse.json(json, { status: isSignedIn ? status : 401, headers });
     }),
   );
   const environment = { GIT_PROVIDER: provider, GIT_TOKEN: `${TOKEN}\n` };

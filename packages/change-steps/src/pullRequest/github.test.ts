@@ -1,5 +1,5 @@
 import { createVerify, generateKeyPairSync } from 'node:crypto';
-import { rest } from 'msw';
+import { http, HttpResponse } from 'msw';
 import { setupServer } from 'msw/node';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { findGithubProblems } from '../../test/support/githubApi';
@@ -50,8 +50,9 @@ const calls: Array<{
   problems: string[];
 }> = [];
 const server = setupServer(
-  rest.all('*', async (request, respond, context) => {
-    const { method, url } = request;
+  http.all<never, object>('*', async ({ request }) => {
+    const { method } = request;
+    const url = new URL(request.url);
     const name = `${method} ${url.pathname}`;
     const body = method === 'GET' ? undefined : await request.json();
     const token = request.headers.get('authorization')?.slice(7) ?? '';
@@ -62,11 +63,7 @@ const server = setupServer(
       problems: findGithubProblems(method, url, body),
     });
     const answer = new Map<string, object>(Object.entries(ANSWERS)).get(name);
-    return respond(
-      context.status(answer ? 200 : 404),
-      context.set('link', '<next>; rel="next"'),
-      context.json(answer ?? {}),
-    );
+    return HttpResponse.json(answer ?? {}, { status: answer ? 200 : 404, headers: {'link': '<next>; rel="next"'} });
   }),
 );
 beforeAll(() => server.listen());

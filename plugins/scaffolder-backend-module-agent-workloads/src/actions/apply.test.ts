@@ -1,21 +1,19 @@
 import {
   mockCredentials,
-  registerMswTestHooks,
 } from '@backstage/backend-test-utils';
 import type { JsonObject } from '@backstage/types';
-import { rest } from 'msw';
-import { setupServer } from 'msw/node';
+import { http, HttpResponse } from 'msw';
 import { parse } from 'yaml';
 import type {
   ManifestOutcome,
   ManifestRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { aContext, aWorkspace, BASE, portal, QUICK } from '../__testUtils__';
+import { startMockServer } from '../__testUtils__/startMockServer';
 import { createApplyAction } from './apply';
 import { examples } from './apply.examples';
 
-const server = setupServer();
-registerMswTestHooks(server);
+const server = startMockServer();
 const workspace = aWorkspace();
 
 const action = createApplyAction({ ...portal, backoff: QUICK });
@@ -79,48 +77,45 @@ function backend(
       };
     });
   const answer = (which: 'plan' | 'apply') =>
-    rest.post(
+    http.post<never, ManifestRequest>(
       `${BASE}/clusters/embedded/manifests/${which}`,
-      async (req, res, ctx) => {
-        const request: ManifestRequest = await req.json();
+      async ({ request: req }) => {
+        const request = await req.json();
         calls[which].push(request);
         calls.tokens.add(req.headers.get('authorization'));
         const objects = outcomesOf(request, options[which]);
         const complete = objects.every(
           ({ outcome }) => outcome !== 'failed' && outcome !== 'skipped',
         );
-        return res(ctx.json({ complete, objects }));
+        return HttpResponse.json({ complete, objects });
       },
     );
   server.use(
     answer('plan'),
     answer('apply'),
-    rest.post(
+    http.post<never, { objects: object[] }>(
       `${BASE}/clusters/embedded/manifests/status`,
-      async (req, res, ctx) => {
+      async ({ request: req }) => {
         const { objects } = await req.json();
         calls.awaited = objects.length;
         const states = options.states ?? ['Ready'];
         const state = states[Math.min(calls.status, states.length - 1)];
         calls.status += 1;
         if (state === 503)
-          return res(
-            ctx.status(503),
-            ctx.json({
+          return HttpResponse.json({
               error: {
                 name: 'ServiceUnavailableError',
                 message: 'The cluster does not answer',
               },
               response: { statusCode: 503 },
-            }),
-          );
+            }, { status: 503 });
         const items = objects.map((key: object, index: number) => ({
           ...key,
           state: index === 0 ? state : options.others ?? 'Ready',
           ...(index === 0 &&
             state !== 'Ready' && { message: '0 of 1 pods run' }),
         }));
-        return res(ctx.json({ items }));
+        return HttpResponse.json({ items });
       },
     ),
   );
@@ -431,14 +426,11 @@ describe('kubernetes:apply', () => {
   it('says what the backend says, in one line', async () => {
     const message = 'You may not do this in embedded/team-a';
     server.use(
-      rest.post(`${BASE}/clusters/embedded/manifests/plan`, (_req, res, ctx) =>
-        res(
-          ctx.status(403),
-          ctx.json({
+      http.post(`${BASE}/clusters/embedded/manifests/plan`, () =>
+        HttpResponse.json({
             error: { name: 'NotAllowedError', message },
             response: { statusCode: 403 },
-          }),
-        ),
+          }, { status: 403 }),
       ),
     );
     const { error } = await run({ input: INPUT });
@@ -450,17 +442,14 @@ describe('kubernetes:apply', () => {
       'a.yaml': `${JSON.stringify(map('a'))}\n---\n${JSON.stringify(map('b'))}`,
     });
     server.use(
-      rest.post(`${BASE}/clusters/embedded/manifests/plan`, (_req, res, ctx) =>
-        res(
-          ctx.status(400),
-          ctx.json({
+      http.post(`${BASE}/clusters/embedded/manifests/plan`, () =>
+        HttpResponse.json({
             error: {
               name: 'InputError',
               message: 'manifests[1].kind: is not allowed; manifests[7]: no',
             },
             response: { statusCode: 400 },
-          }),
-        ),
+          }, { status: 400 }),
       ),
     );
     const { error } = await run({
@@ -474,8 +463,8 @@ describe('kubernetes:apply', () => {
 
   it('says that the backend is away', async () => {
     server.use(
-      rest.post(`${BASE}/clusters/embedded/manifests/plan`, (_req, res) =>
-        res.networkError('connect ECONNREFUSED'),
+      http.post(`${BASE}/clusters/embedded/manifests/plan`, () =>
+        HttpResponse.error(),
       ),
     );
     const { error } = await run({ input: INPUT });
@@ -508,18 +497,13 @@ describe('examples', () => {
 describe('with the version that the author saw', () => {
   const present = (basis?: string) =>
     server.use(
-      rest.get(`${BASE}/environments/embedded/team-a`, (_req, res, ctx) =>
+      http.get(`${BASE}/environments/embedded/team-a`, () =>
         basis === undefined
-          ? res(
-              ctx.status(404),
-              ctx.json({ error: { name: 'NotFoundError', message: 'none' } }),
-            )
-          : res(
-              ctx.json({
+          ? HttpResponse.json({ error: { name: 'NotFoundError', message: 'none' } }, { status: 404 })
+          : HttpResponse.json({
                 checks: [],
                 form: { basis, answers: { owner: 'group:default/market' } },
               }),
-            ),
       ),
     );
   const applyTo = (basis: string, checkpoints = new Map()) => {
@@ -563,8 +547,8 @@ describe('with the version that the author saw', () => {
     present();
     const error = { name: 'InputError', message: 'no such ClusterRole' };
     server.use(
-      rest.post(`${BASE}/clusters/embedded/manifests/plan`, (_req, res, ctx) =>
-        res(ctx.status(400), ctx.json({ error })),
+      http.post(`${BASE}/clusters/embedded/manifests/plan`, () =>
+        HttpResponse.json({ error }, { status: 400 }),
       ),
     );
     await expect(applyTo('new')).rejects.toThrow(error.message);

@@ -3,18 +3,16 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   createMockDirectory,
-  registerMswTestHooks,
 } from '@backstage/backend-test-utils';
-import { rest } from 'msw';
-import { setupServer } from 'msw/node';
+import { http, HttpResponse } from 'msw';
 import { parse, parseAllDocuments } from 'yaml';
 import type { ManifestRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { aContext, BASE, portal } from '../__testUtils__';
+import { startMockServer } from '../__testUtils__/startMockServer';
 import { createApplyAction } from './apply';
 
 const ROOT = join(__dirname, '../../../..');
-const server = setupServer();
-registerMswTestHooks(server);
+const server = startMockServer();
 const workspace = createMockDirectory();
 const action = createApplyAction(portal);
 
@@ -38,11 +36,11 @@ async function sentOf(...values: string[]) {
   ]);
   const requests: ManifestRequest[] = [];
   server.use(
-    rest.post(
+    http.post<never, ManifestRequest>(
       `${BASE}/clusters/embedded/manifests/plan`,
-      async (req, res, ctx) => {
-        requests.push(await req.json());
-        return res(ctx.json({ complete: true, objects: [] }));
+      async ({ request }) => {
+        requests.push(await request.json());
+        return HttpResponse.json({ complete: true, objects: [] });
       },
     ),
   );

@@ -1,18 +1,16 @@
-import { registerMswTestHooks } from '@backstage/backend-test-utils';
 import type { JsonValue } from '@backstage/types';
-import { rest } from 'msw';
-import { setupServer } from 'msw/node';
+import { http, HttpResponse } from 'msw';
 import { parse, stringify } from 'yaml';
 import type {
   LintProblem,
   ManifestRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { aContext, aWorkspace, BASE, portal } from '../__testUtils__';
+import { startMockServer } from '../__testUtils__/startMockServer';
 import { createApplyTemplateAction } from './applyTemplate';
 import { examples } from './applyTemplate.examples';
 
-const server = setupServer();
-registerMswTestHooks(server);
+const server = startMockServer();
 const workspace = aWorkspace();
 const action = createApplyTemplateAction(portal);
 type Context = Parameters<typeof action.handler>[0];
@@ -53,24 +51,23 @@ function backend(problems: LintProblem[] = []) {
     outcome: 'configured',
   };
   const keep = (kept: ManifestRequest[], route: string) =>
-    rest.post(
+    http.post<never, ManifestRequest>(
       `${BASE}/clusters/embedded/manifests/${route}`,
-      async (req, res, ctx) => {
-        kept.push(await req.json());
-        return res(ctx.json({ complete: true, objects: [outcome] }));
+      async ({ request }) => {
+        kept.push(await request.json());
+        return HttpResponse.json({ complete: true, objects: [outcome] });
       },
     );
   server.use(
-    rest.post(
+    http.post<never, (typeof linted)[number]>(
       `${BASE}/clusters/embedded/pipelines/lint`,
-      async (req, res, ctx) => {
-        linted.push(await req.json());
-        return res(ctx.json({ problems }));
+      async ({ request }) => {
+        linted.push(await request.json());
+        return HttpResponse.json({ problems });
       },
     ),
-    rest.get(`${BASE}/environments`, (_, res, ctx) =>
-      res(
-        ctx.json({
+    http.get(`${BASE}/environments`, () =>
+      HttpResponse.json({
           items: [
             {
               cluster: 'embedded',
@@ -80,7 +77,6 @@ function backend(problems: LintProblem[] = []) {
             },
           ],
         }),
-      ),
     ),
     keep(planned, 'plan'),
     keep(applied, 'apply'),
@@ -202,12 +198,12 @@ describe('argo:workflow-template:apply', () => {
 describe('with the basis of a form', () => {
   const exists = (form?: object) =>
     server.use(
-      rest.get(
+      http.get(
         `${BASE}/pipelines/embedded/team-a/analysis/form`,
-        (_req, res, ctx) =>
+        () =>
           form
-            ? res(ctx.json({ managers: [], ...form }))
-            : res(ctx.status(404), ctx.json({ error: { message: 'None' } })),
+            ? HttpResponse.json({ managers: [], ...form })
+            : HttpResponse.json({ error: { message: 'None' } }, { status: 404 }),
       ),
     );
   const runWith = (basis: string, checkpoints?: Map<string, JsonValue>) =>

@@ -2,19 +2,17 @@ import {
   createMockDirectory,
   mockCredentials,
   mockServices,
-  registerMswTestHooks,
 } from '@backstage/backend-test-utils';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
 import type { JsonObject, JsonValue } from '@backstage/types';
-import { rest } from 'msw';
-import { setupServer } from 'msw/node';
+import { http, HttpResponse } from 'msw';
 import { parse } from 'yaml';
 import { aContext, BASE, portal, QUICK } from '../__testUtils__';
+import { startMockServer } from '../__testUtils__/startMockServer';
 import { createApprovalAction } from './approval';
 import { examples } from './approval.examples';
 
-const server = setupServer();
-registerMswTestHooks(server);
+const server = startMockServer();
 const workspace = createMockDirectory();
 
 const named = (kind: string, name: string, displayName: string) => ({
@@ -90,28 +88,26 @@ function aPortal(approval: object = WAITING) {
     previews: 0,
   };
   server.use(
-    rest.post(`${BASE}/approvals`, async (req, res, ctx) => {
-      const body = await req.json();
-      if (req.url.searchParams.get('dryRun') === 'true') {
+    http.post<never, JsonObject>(`${BASE}/approvals`, async ({ request }) => {
+      const body = await request.json();
+      if (new URL(request.url).searchParams.get('dryRun') === 'true') {
         found.previews += 1;
         const terms = { mode: 'Manual', approvers: ['group:default/platform'] };
-        return res(
-          ctx.json({ name: 'x', terms, problems: [], warnings: ['Nobody'] }),
-        );
+        return HttpResponse.json({ name: 'x', terms, problems: [], warnings: ['Nobody'] });
       }
-      found.launches.set(req.headers.get('idempotency-key') ?? '', body);
+      found.launches.set(request.headers.get('idempotency-key') ?? '', body);
       const { cluster, namespace } = body;
       const name = `approvals-${found.launches.size}`;
       const workload = { cluster, namespace, name, uid: 'uid-1' };
-      return res(ctx.json({ workload }));
+      return HttpResponse.json({ workload });
     }),
-    rest.get(
+    http.get(
       `${BASE}/workloads/:cluster/:ns/:name/approval`,
-      (req, res, ctx) => {
-        expect(req.url.searchParams.get('uid')).toBe('uid-1');
+      ({ request }) => {
+        expect(new URL(request.url).searchParams.get('uid')).toBe('uid-1');
         const { proposal } = found;
         const all = { proposal, actions: proposal.actions, answers: {} };
-        return res(ctx.json({ message: '', ...all, ...found.approval }));
+        return HttpResponse.json({ message: '', ...all, ...found.approval });
       },
     ),
   );
@@ -219,11 +215,8 @@ it('holds a task that starts during an emergency stop, and asks after Retry', as
   const found = aPortal();
   const error = { name: 'ConflictError', message: 'Emergency stop' };
   server.use(
-    rest.post(`${BASE}/approvals`, (_req, res, ctx) =>
-      res.once(
-        ctx.status(409),
-        ctx.json({ error, response: { statusCode: 409 } }),
-      ),
+    http.post(`${BASE}/approvals`, () =>
+      HttpResponse.json({ error, response: { statusCode: 409 } }, { status: 409 }), { once: true },
     ),
   );
   const held = await run();
@@ -314,7 +307,7 @@ describe('a partial approval', () => {
   async function decide(later: object[], proposed: object, approved?: object) {
     const found = aPortal();
     // A waiting task with a `failure()` step tries to cancel itself.
-    server.use(rest.post('*/cancel', (_req, res, ctx) => res(ctx.status(403))));
+    server.use(http.post('*/cancel', () => new HttpResponse(null, { status: 403 })));
     const actions = [proposed, { ...tell }];
     found.proposal = { confidence: 1, actions };
     const steps = [

@@ -1,14 +1,12 @@
-import { registerMswTestHooks } from '@backstage/backend-test-utils';
-import { rest } from 'msw';
-import { setupServer } from 'msw/node';
+import { http, HttpResponse } from 'msw';
 import { parse } from 'yaml';
 import type { EnvironmentRemoval } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { aContext, BASE, portal, QUICK } from '../__testUtils__';
+import { startMockServer } from '../__testUtils__/startMockServer';
 import { createDeleteEnvironmentAction } from './deleteEnvironment';
 import { examples } from './deleteEnvironment.examples';
 
-const server = setupServer();
-registerMswTestHooks(server);
+const server = startMockServer();
 const action = createDeleteEnvironmentAction({ ...portal, backoff: QUICK });
 type Context = Parameters<typeof action.handler>[0];
 type Input = Context['input'];
@@ -19,21 +17,18 @@ type Answer = EnvironmentRemoval | { status: number; name: string };
 function backend(...answers: Answer[]) {
   const asked: string[] = [];
   server.use(
-    rest.get(`${BASE}/environments/embedded/team-a`, (_, res, ctx) =>
-      res(ctx.json({ bucket: 'team-a-files', dataLoss: ['All is deleted.'] })),
+    http.get(`${BASE}/environments/embedded/team-a`, () =>
+      HttpResponse.json({ bucket: 'team-a-files', dataLoss: ['All is deleted.'] }),
     ),
-    rest.delete(`${BASE}/environments/embedded/team-a`, (req, res, ctx) => {
+    http.delete(`${BASE}/environments/embedded/team-a`, ({ request }) => {
       const answer = answers[Math.min(asked.length, answers.length - 1)];
-      asked.push(req.url.search);
+      asked.push(new URL(request.url).search);
       if (answer && 'status' in answer)
-        return res(
-          ctx.status(answer.status),
-          ctx.json({
+        return HttpResponse.json({
             error: { name: answer.name, message: 'It is so' },
             response: { statusCode: answer.status },
-          }),
-        );
-      return res(ctx.json(answer));
+          }, { status: answer.status });
+      return HttpResponse.json(answer);
     }),
   );
   return asked;

@@ -2,13 +2,12 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
   mockCredentials,
-  registerMswTestHooks,
 } from '@backstage/backend-test-utils';
 import { createMockActionContext } from '@backstage/plugin-scaffolder-node-test-utils';
-import { rest } from 'msw';
-import { setupServer } from 'msw/node';
+import { http, HttpResponse } from 'msw';
 import { parse } from 'yaml';
 import { portal } from '../__testUtils__';
+import { startMockServer } from '../__testUtils__/startMockServer';
 import { createLaunchAction } from './launch';
 import { examples } from './launch.examples';
 
@@ -23,8 +22,7 @@ const INPUT = {
 
 const DAY = 86_400;
 
-const server = setupServer();
-registerMswTestHooks(server);
+const server = startMockServer();
 
 const action = createLaunchAction(portal);
 type Context = Parameters<typeof action.handler>[0];
@@ -50,33 +48,27 @@ function backend() {
     key: string | null;
   }> = [];
   server.use(
-    rest.post(`${BASE}/workloads`, async (req, res, ctx) => {
-      const body = await req.json();
-      const token = req.headers.get('authorization');
-      const key = req.headers.get('idempotency-key');
+    http.post<never, Record<string, unknown>>(`${BASE}/workloads`, async ({ request }) => {
+      const body = await request.json();
+      const token = request.headers.get('authorization');
+      const key = request.headers.get('idempotency-key');
       requests.push({ body, token, key });
       const { name = 'named-by-backend' } = body;
-      if (req.url.searchParams.get('dryRun') === 'true') {
-        return res(ctx.json({ name, manifest: '', terms: {}, problems: [] }));
+      if (new URL(request.url).searchParams.get('dryRun') === 'true') {
+        return HttpResponse.json({ name, manifest: '', terms: {}, problems: [] });
       }
-      return res(
-        ctx.status(201),
-        ctx.json({ ...body, name, warnings: ['Nobody is asked'] }),
-      );
+      return HttpResponse.json({ ...body, name, warnings: ['Nobody is asked'] }, { status: 201 });
     }),
   );
   return requests;
 }
 
 const failing = (status: number, name: string, message: string) =>
-  rest.post(`${BASE}/workloads`, (_req, res, ctx) =>
-    res(
-      ctx.status(status),
-      ctx.json({
+  http.post(`${BASE}/workloads`, () =>
+    HttpResponse.json({
         error: { name, message },
         response: { statusCode: status },
-      }),
-    ),
+      }, { status }),
   );
 
 describe('agent-workload:launch', () => {
@@ -207,9 +199,8 @@ describe('agent-workload:launch', () => {
 
   it('fails a dry run with every problem', async () => {
     server.use(
-      rest.post(`${BASE}/workloads`, (_req, res, ctx) =>
-        res(
-          ctx.json({
+      http.post(`${BASE}/workloads`, () =>
+        HttpResponse.json({
             manifest: '',
             terms: {},
             problems: [
@@ -217,7 +208,6 @@ describe('agent-workload:launch', () => {
               { message: 'The name is taken' },
             ],
           }),
-        ),
       ),
     );
     await expect(action.handler(contextOf({ isDryRun: true }))).rejects.toThrow(

@@ -1,19 +1,17 @@
-import { registerMswTestHooks } from '@backstage/backend-test-utils';
-import { rest, type RestHandler } from 'msw';
-import { setupServer } from 'msw/node';
+import { http, HttpResponse, type HttpHandler } from 'msw';
 import { aContext, BASE, portal } from '../__testUtils__';
+import { startMockServer } from '../__testUtils__/startMockServer';
 import { createTestEnvironmentAction } from './testEnvironment';
 
-const server = setupServer();
-registerMswTestHooks(server);
+const server = startMockServer();
 const action = createTestEnvironmentAction(portal);
 
-async function runWith(status: number, body: object, ...first: RestHandler[]) {
+async function runWith(status: number, body: object, ...first: HttpHandler[]) {
   server.use(
     ...first,
-    rest.get(`${BASE}/environments`, (_, res, ctx) => res(ctx.status(403))),
-    rest.all(`${BASE}/environments/embedded/team-a/trial`, (_, res, ctx) =>
-      res(ctx.status(status), ctx.json(body)),
+    http.get(`${BASE}/environments`, () => new HttpResponse(null, { status: 403 })),
+    http.all(`${BASE}/environments/embedded/team-a/trial`, () =>
+      HttpResponse.json(body, { status }),
     ),
   );
   const { context, outputs } = aContext<Parameters<typeof action.handler>[0]>({
@@ -45,11 +43,8 @@ describe('agent-workload:environment:test', () => {
 
   it('waits until the backend has listed a new environment', async () => {
     const error = { name: 'ServiceUnavailableError', message: 'Not yet' };
-    const first = rest.post(`${BASE}/environments/*`, (_, res, ctx) =>
-      res.once(
-        ctx.status(503),
-        ctx.json({ error, response: { statusCode: 503 } }),
-      ),
+    const first = http.post(`${BASE}/environments/*`, () =>
+      HttpResponse.json({ error, response: { statusCode: 503 } }, { status: 503 }), { once: true },
     );
     const trial = { state: 'Succeeded', checks: [], network: [] };
     expect((await runWith(200, trial, first)).passed).toBe(true);

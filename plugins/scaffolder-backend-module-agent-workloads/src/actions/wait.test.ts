@@ -1,20 +1,17 @@
-import { registerMswTestHooks } from '@backstage/backend-test-utils';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
-import { rest } from 'msw';
-import { setupServer } from 'msw/node';
+import { http, HttpResponse } from 'msw';
 import { parse } from 'yaml';
 import {
   aContext,
   BASE,
   portal,
   QUICK,
-  TOKEN_OF_PETRA,
-} from '../__testUtils__';
+  TOKEN_OF_PETRA } from '../__testUtils__';
+import { startMockServer } from '../__testUtils__/startMockServer';
 import { createWaitAction } from './wait';
 import { examples } from './wait.examples';
 
-const server = setupServer();
-registerMswTestHooks(server);
+const server = startMockServer();
 const services = { ...portal, catalog: catalogServiceMock() };
 const action = createWaitAction({ ...services, backoff: QUICK });
 type Context = Parameters<typeof action.handler>[0];
@@ -37,34 +34,29 @@ type Look =
 function backend(...looks: Look[]) {
   const seen: Array<string | null> = [];
   server.use(
-    rest.get(`${BASE}/workloads/embedded/:ns/:name`, (req, res, ctx) => {
+    http.get(`${BASE}/workloads/embedded/:ns/:name`, ({ request, params }) => {
       const look = looks[Math.min(seen.length, looks.length - 1)] ?? 404;
-      seen.push(req.headers.get('authorization'));
+      seen.push(request.headers.get('authorization'));
       if (typeof look === 'number') {
         const names: Record<number, string> = {
           401: 'AuthenticationError',
           404: 'NotFoundError',
           503: 'ServiceUnavailableError',
         };
-        return res(
-          ctx.status(look),
-          ctx.json({
+        return HttpResponse.json({
             error: { name: names[look], message: `It is ${look}` },
             response: { statusCode: look },
-          }),
-        );
+          }, { status: look });
       }
-      return res(
-        ctx.json({
+      return HttpResponse.json({
           cluster: 'embedded',
-          namespace: req.params.ns,
-          name: req.params.name,
+          namespace: params.ns,
+          name: params.name,
           gates: [],
           gateHistory: [],
           state: look.phase,
           ...look,
-        }),
-      );
+        });
     }),
   );
   return seen;
