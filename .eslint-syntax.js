@@ -2,6 +2,11 @@
 module.exports = [
   {
     selector:
+      "ExpressionStatement > CallExpression:matches([callee.object.name='fc'][callee.property.name='assert'], [callee.name='assert'][arguments.0.callee.name='property'])",
+    message: "Await fast-check's assert. Otherwise the test passes before it has checked anything.",
+  },
+  {
+    selector:
       ':matches(SpreadElement, JSXSpreadAttribute) > :matches(ObjectExpression, ArrayExpression)',
     message: 'Spreading a literal only saves lines. List its entries directly.',
   },

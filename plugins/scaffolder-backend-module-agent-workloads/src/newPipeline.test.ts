@@ -9,7 +9,7 @@ import { createFetchTemplateAction } from '@backstage/plugin-scaffolder-backend'
 import { createMockActionContext } from '@backstage/plugin-scaffolder-node-test-utils';
 import type { JsonObject } from '@backstage/types';
 import Ajv from 'ajv';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { parse } from 'yaml';
 // The backend's own lint, which also runs when the template applies the result.
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports
@@ -485,7 +485,7 @@ describe('a pipeline that the template made', () => {
 
   it('reads back as the answers that made it', async () => {
     await fc.assert(
-      fc.asyncProperty(everything, async changes => {
+      fc.property(everything, async changes => {
         const answers = { ...WHOLE, ...changes };
         const { pipeline } = await render({ ...answers, delivery: 'apply' });
         const form = buildPipelineForm(answers.cluster, pipeline, RITA);

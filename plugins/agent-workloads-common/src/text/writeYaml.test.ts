@@ -62,7 +62,7 @@ it.each(['1.1', '1.2'] as const)(
   },
 );
 
-it('writes texts that other programs read as they are', () => {
+it('writes texts that other programs read as they are', async () => {
   const parts = constantFrom(
     ...'<>&*_~[]|\\=+-:#{}"\'%@`,!?$\n\r\t 1a\u0085\u2028\ud800'.split(''),
     'שלום',
@@ -74,7 +74,7 @@ it('writes texts that other programs read as they are', () => {
     '1e3',
     '0x',
   );
-  assert(
+  await assert(
     property(array(parts, { maxLength: 30 }), all => {
       const value = { [`a${all.join('')}`]: `${all.join('')}a` };
       expect(load(writeYaml(value))).toEqual(value);

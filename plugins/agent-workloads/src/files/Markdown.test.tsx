@@ -10,10 +10,10 @@ const renderText = (markdown: string) => {
   return text;
 };
 
-it('shows words and ranges as they are written', () => {
+it('shows words and ranges as they are written', async () => {
   const word = constantFrom('EUR', 'é', 'אוהל', '😀', '~', 'a~b', '<name>');
   const range = nat().map(number => `${number}~${number + 1}`);
-  assert(
+  await assert(
     property(array(oneof(word, range), { minLength: 1 }), words => {
       const text = `Takes ${words.join(' ')}`;
       expect(renderText(text)).toBe(text);

@@ -153,14 +153,14 @@ it('is fast when many numbers stand in one line', () => {
   expect(readCsv(`a\n${'111,'.repeat(10_000)}`).rows).toHaveLength(1);
 });
 
-it('reads each cell that the rules of RFC 4180 can write', () => {
+it('reads each cell that the rules of RFC 4180 can write', async () => {
   const unit = constantFrom(...'<>&*_~[]|\\=+-,;\t"\'\n aé1א😀');
   const row = array(string({ unit, maxLength: 6 }), {
     minLength: 2,
     maxLength: 2,
   });
   const quoted = (cell: string) => `"${cell.replaceAll('"', '""')}"`;
-  assert(
+  await assert(
     property(array(row, { minLength: 2, maxLength: 5 }), table => {
       const lines = table.map(cells => cells.map(quoted).join(','));
       const { head, rows } = readCsv(lines.join('\r\n'));

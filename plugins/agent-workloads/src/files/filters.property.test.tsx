@@ -1,5 +1,5 @@
 import { renderInTestApp } from '@backstage/test-utils';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { rootRouteRef } from '../routes';
 import { readCsv } from './csv';
 import { CsvTable } from './CsvTable';
@@ -84,12 +84,12 @@ it.each<[string, (text: string) => unknown, string[]]>([
     ['"', '\\', '{', ']'],
   ],
   ['plain text', splitTextBlocks, ['\n'.repeat(499), '\r']],
-])('drops no line of %s', (_, filter, tokens) => {
+])('drops no line of %s', async (_, filter, tokens) => {
   const noise = fc.string({
     unit: fc.constantFrom('\n', ...tokens),
     maxLength: 3,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(noise), noises => {
       const text = noises.map((line, at) => `${line}\nrow${at}.\n`).join('');
       const shown = JSON.stringify(filter(text));

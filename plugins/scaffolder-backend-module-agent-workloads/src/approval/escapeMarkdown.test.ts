@@ -39,7 +39,7 @@ it('adds no signs to ordinary sentences, because the log of a task shows them', 
   expect(escapeMarkdown(text)).toBe(text);
 });
 
-it('shows every text as it is', () => {
+it('shows every text as it is', async () => {
   const parts = constantFrom(
     ...'<>&*_~[]|\\=+-`#!().:/@^"\'$%{}\n\n  1ab'.split(''),
     'שלום',
@@ -51,7 +51,7 @@ it('shows every text as it is', () => {
     '</b>',
     '12.',
   );
-  assert(
+  await assert(
     property(array(parts, { maxLength: 24 }), all => {
       const text = all.join('');
       expect(spaced(readOnPage(escapeMarkdown(text)))).toBe(spaced(text));

@@ -1,5 +1,5 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { formatYaml } from './formatYaml';
 
 const hasKubectl = spawnSync('kubectl', ['version', '--client']).status === 0;
@@ -30,7 +30,7 @@ const TRICKY = [
 ];
 
 (hasKubectl ? describe : describe.skip)('with kubectl', () => {
-  it("gives Kubernetes' own parser the same values, whatever they are", () => {
+  it("gives Kubernetes' own parser the same values, whatever they are", async () => {
     const text = fc.oneof(
       fc.string({ unit: fc.constantFrom(...TRICKY), maxLength: 2 }),
       fc.string({
@@ -48,7 +48,7 @@ const TRICKY = [
       fc.dictionary(text, text, { noNullPrototype: true }),
     );
     // One process for all samples, because starting kubectl takes longer than parsing.
-    const values = fc.sample(value, 2000);
+    const values = await fc.sample(value, { numRuns: 2000 });
     const input = formatYaml({
       apiVersion: 'v1',
       kind: 'Sample',

@@ -380,7 +380,7 @@ it.each([
   'resolves a gate once, by its terms, and counts every decision that it acknowledged, in %d %s',
   async numRuns => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.scheduler(),
         fc.record<Terms>({
           mode: fc.constantFrom('PolicyThenManual', 'Manual'),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { TEST_SEALER } from '../../testUtils';
 import { StopRegistry } from '../../core/kube/StopRegistry';
 import {
@@ -120,7 +120,7 @@ it('starts nothing after a stop at any moment, and nothing because of its releas
     { policy: 'allow', steps, moment },
   ]);
   await fc.assert(
-    fc.asyncProperty(scenario, given => play(given, seen)),
+    fc.property(scenario, given => play(given, seen)),
     { numRuns: RUNS, seed: SEED, examples },
   );
   expect([...seen]).toEqual(

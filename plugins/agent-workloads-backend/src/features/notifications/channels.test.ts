@@ -4,7 +4,7 @@ import { text } from 'node:stream/consumers';
 import emailModule from '@backstage/plugin-notifications-backend-module-email';
 import slackModule from '@backstage/plugin-notifications-backend-module-slack';
 import { WebClient } from '@slack/web-api';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { JSDOM } from 'jsdom';
 import { find as findLinks } from 'linkifyjs';
 import PostalMime, { type Email } from 'postal-mime';
@@ -186,7 +186,7 @@ it.each([
   'has the same words for the readers of mails and of Slack, in $name',
   async ({ first, numRuns }) => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.array(fc.constantFrom(...NASTY), { minLength: 1, maxLength: 12 }),
         async parts => {
           const said = parts.join('');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { toPolicyActions } from '../../core/domain/workload/gates/buildPolicyInput';
 import { RegoEngine } from '../../core/policy/RegoEngine';
 import { aHistory, aPastGate } from './__testUtils__/pastGates';
@@ -96,7 +96,7 @@ it.each([
   'approves no kind, combination of values, number or amount that people never approved, in $name',
   async ({ numRuns, seed, least }) => {
     const seen = { rules: 0, passed: 0, refused: 0 };
-    const property = fc.asyncProperty(
+    const property = fc.property(
       whole,
       fc.array(fc.tuple(fc.array(change, { maxLength: 2 }), fc.nat(7)), {
         minLength: 12,

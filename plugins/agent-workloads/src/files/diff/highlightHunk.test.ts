@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { TokenNode } from 'react-diff-view';
 import { pairLines, splitIntoBlocks } from './arrangeLines';
 import { highlightHunk } from './highlightHunk';
@@ -18,7 +18,7 @@ it('marks the syntax and the changed words', () => {
   expect(nodes[0]?.properties.className).toContain('keyword');
 });
 
-it('shows every character of both sides, in order', () => {
+it('shows every character of both sides, in order', async () => {
   const unit = fc.constantFrom(...'ab /*"`<\t\r\u202e😀😁', '\udce9');
   const line = fc.record({
     kind: fc.constantFrom(
@@ -29,7 +29,7 @@ it('shows every character of both sides, in order', () => {
     text: fc.string({ unit }).map(text => ` ${text}`),
   });
   const path = fc.constantFrom('a.tsx', 'a.yml', 'a.constructor', 'extend');
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(line, { size: 'medium', maxLength: 250 }),
       path,

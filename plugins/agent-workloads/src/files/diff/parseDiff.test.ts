@@ -97,12 +97,12 @@ it.each([
   expect(flags.includes('ci')).toBe(isCi);
 });
 
-it('loses no byte, and spells out those that are not UTF-8', () => {
+it('loses no byte, and spells out those that are not UTF-8', async () => {
   const encode = (character: string) =>
     /\p{Cs}/u.test(character)
       ? [Number(formatInvisible(character).slice(1, -1))]
       : [...Buffer.from(character)];
-  assert(
+  await assert(
     property(uint8Array({ minLength: 200, maxLength: 400 }), bytes => {
       expect([...decodeBytes(bytes)].flatMap(encode)).toEqual([...bytes]);
     }),

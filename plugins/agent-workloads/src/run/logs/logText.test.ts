@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { shortenLine } from './logRecord';
 import { readSpans } from './readSpans';
 import {
@@ -85,7 +85,7 @@ it('keeps a pinned line with its number, and drops the newest lines instead', ()
   expect(addText(log, 'later\n', 300, 750)).toBe(log);
 });
 
-it('shows the end of every line, and its start or a marker', () => {
+it('shows the end of every line, and its start or a marker', async () => {
   const noise = fc.string({
     unit: fc.constantFrom(
       '\r',
@@ -95,7 +95,7 @@ it('shows the end of every line, and its start or a marker', () => {
       'x'.repeat(3000),
     ),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(noise), noises => {
       const log = noises
         .flatMap(text => [`start ${text}`, ' end\n'])

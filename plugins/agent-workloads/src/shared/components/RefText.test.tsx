@@ -61,7 +61,7 @@ describe('RefText', () => {
       '👩‍🚀',
       'e\u0301',
     );
-    const texts = sample(
+    const texts = await sample(
       array(parts, { maxLength: 16 }).map(all => all.join('')),
       { seed: 36, numRuns: 200 },
     );

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { text as readStream } from 'node:stream/consumers';
 import { withoutTerminalCodes } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   buildEvidence,
   computeEvidenceDigest,
@@ -102,7 +102,7 @@ it.each<[string, Filter]>([
   ['showing a value', showOutput],
 ])('%s drops no line without a marker in its place', async (_, filter) => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.array(noise),
       fc.constantFrom('\n', '\r\n', '\r'),
       async (noises, newline) => {
@@ -150,7 +150,7 @@ it.each<[string, Filter, string[]]>([
       [BEGIN, ...Array<string>(25).fill('Q'.repeat(64)), END],
     );
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         secrets,
         fc.constantFrom(...separators),
         fc.nat(600),

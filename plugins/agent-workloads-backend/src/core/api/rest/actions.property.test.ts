@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { HEARTBEAT_TTL_MS } from '../../storage/ActionStore';
 import type { Task } from '../../../testUtils/advanceWorkflow';
 import { openTestDatabase } from '../../../testUtils/openTestDatabase';
@@ -252,7 +252,7 @@ it('runs only what all gates approved, once, and never tells a caller more', asy
     [{ ...two, steps: [[{ type: 'reject', gate: 'legal' }, 5], askAgain] }],
   ];
   await fc.assert(
-    fc.asyncProperty(scenario, given => play(given, seen)),
+    fc.property(scenario, given => play(given, seen)),
     { numRuns: SAMPLE, seed: SEED, examples },
   );
   expect([...seen]).toEqual(
@@ -270,7 +270,7 @@ it('runs only what all gates approved, once, and never tells a caller more', asy
 it('does the same in more random scenarios @exhaustive', async () => {
   const seen = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(scenario, given => play(given, seen)),
+    fc.property(scenario, given => play(given, seen)),
     // It starts after the two random ones of the sample.
     { numRuns: RUNS - SAMPLE, seed: SEED, path: '2' },
   );

@@ -4,7 +4,7 @@ import {
   LABELS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { mockServices, TestDatabases } from '@backstage/backend-test-utils';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import {
   aGate,
   anEnvironment,
@@ -114,7 +114,7 @@ it.each(databases.eachSupportedId())(
     const history = await DatabaseHistory.create(
       mockServices.database({ knex }),
     );
-    const records = fc.sample(runs, 150).map(toRecord);
+    const records = (await fc.sample(runs, { numRuns: 150 })).map(toRecord);
     for (const record of records) await history.upsert(record);
     const store = aCluster();
     const approvals = {
@@ -124,7 +124,7 @@ it.each(databases.eachSupportedId())(
       services: ['ci'],
     };
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         callers,
         fc.constantFrom(...agentWorkloadPermissions),
         maybe(['demo', 'jobs-0']),

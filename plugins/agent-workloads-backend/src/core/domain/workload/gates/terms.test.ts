@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { aTemplate } from '../../../../testUtils';
 import {
   checkFloor,
@@ -319,9 +319,9 @@ describe('the floor of a pipeline, which a launcher may have written', () => {
     },
   );
 
-  it('never adds an approver, whatever it and the workload say', () => {
+  it('never adds an approver, whatever it and the workload say', async () => {
     const people = fc.uniqueArray(fc.constantFrom(adam, eve, rita));
-    fc.assert(
+    await fc.assert(
       fc.property(people, people, people, (portal, pipeline, wished) => {
         fc.pre(portal.length > 0);
         const { terms } = termsFor(
