@@ -1,8 +1,7 @@
 import type {
   BlockContent,
-  Content,
   PhrasingContent,
-  StaticPhrasingContent,
+  RootContent,
 } from 'mdast';
 import { gfmToMarkdown } from 'mdast-util-gfm';
 import { toMarkdown } from 'mdast-util-to-markdown';
@@ -37,14 +36,12 @@ export function renderAnswer(text: string, checker: QuotationChecker): string {
       extensions: [gfmToMarkdown({ tablePipeAlign: false })],
       bullet: '-',
       bulletOther: '*',
-      bulletOrderedOther: ')',
-      listItemIndent: 'one',
       resourceLink: true,
     },
   ).trimEnd();
 }
 
-function listLines(node: Content): Line[] {
+function listLines(node: RootContent): Line[] {
   switch (node.type) {
     case 'heading':
     case 'paragraph':
@@ -104,10 +101,10 @@ function annotateText(
 }
 
 /** Addresses become code, because viewers would link even an escaped one. */
-function toText(text: string): StaticPhrasingContent[] {
+function toText(text: string): PhrasingContent[] {
   return text
     .split(ADDRESS)
-    .flatMap((value, index): StaticPhrasingContent[] =>
+    .flatMap((value, index): PhrasingContent[] =>
       value ? [{ type: index % 2 ? 'inlineCode' : 'text', value }] : [],
     );
 }

@@ -1,8 +1,6 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { extname, join, posix } from 'node:path';
-import MarkdownIt from 'markdown-it';
-
-type Token = ReturnType<MarkdownIt['parse']>[number];
+import MarkdownIt, { type Token } from 'markdown-it';
 
 /** A link of a page to a file, which may have an anchor. */
 export type FileLink = { file: string; anchor: string };
@@ -60,7 +58,7 @@ export function readPage(root: string, file: string): Page {
     .flatMap(({ children }) => children ?? [])
     .flatMap(token => {
       const name = token.type === 'image' ? 'src' : 'href';
-      const url = token.attrGet(name);
+      const url = String(token.attrGet(name) ?? '');
       if (!url || /^[a-z]+:/.test(url)) return [];
       const [path = '', anchor = ''] = decodeURI(url).split('#');
       const target = path ? posix.join(posix.dirname(file), path) : file;
