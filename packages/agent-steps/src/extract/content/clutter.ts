@@ -9,7 +9,7 @@ import {
 export const CONSENT =
   /cookie|consent|gdpr|eväste|kakor|informasjonskaps|ciasteczk|çerez|sütik|куки/i;
 const NO_CONTENT =
-  /^(title|script|style|noscript|template|iframe|embed|object|video|audio|canvas|textarea|datalist|dialog|hr)$/;
+  /^(title|script|style|noscript|noembed|noframes|template|iframe|embed|object|video|audio|canvas|textarea|datalist|dialog|hr)$/;
 const DIALOG_NAME =
   /(^|\s)(modal|popup|dropdown-menu|cookies?[-_]?(banner|bar|notice|consent))(\s|$)/i;
 const MARGIN_NAME =

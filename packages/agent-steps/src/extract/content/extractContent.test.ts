@@ -108,3 +108,10 @@ it('reads an inline grid as a table', () => {
   )}</div>`;
   expect(convert(grid).markdown).toContain('| Users | 1 | 20 |');
 });
+
+it.each(['noscript', 'noembed', 'noframes'])(
+  "leaves out <%s>, which browsers don't show",
+  tag => {
+    expect(convert(`<${tag}><b>Old</b></${tag}><p>New</p>`).text).toBe('New');
+  },
+);
