@@ -67,6 +67,7 @@ describe('files, folders and globs', () => {
     ['what is not there', 'nothing.yaml', /path "nothing.yaml" does not exist/],
     ['a glob that matches nothing', 'x*.yaml', /matches no file/],
     ['a way out', '../other', /leads out of the workspace/],
+    ['a glob that only excludes', '!b.yaml', /matches no file/],
     ['a glob out', '../**', /not a valid pattern for workspace files/],
     ['an absolute path', '/etc/passwd', /leads out of the workspace/],
   ])('refuses %s', async (_, path, message) => {

@@ -3,7 +3,7 @@ import { basename, dirname, join, relative } from 'node:path';
 import { resolveSafeChildPath } from '@backstage/backend-plugin-api';
 import { readExactText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isError, InputError } from '@backstage/errors';
-import globby from 'globby';
+import { globby } from 'globby';
 import {
   KUSTOMIZATION_FILES,
   readKustomization,
@@ -65,6 +65,8 @@ class WorkspaceReader {
       onlyFiles: true,
       followSymbolicLinks: false,
       unique: true,
+      // Otherwise `!secret.yaml` would apply every other file.
+      expandNegationOnlyPatterns: false,
     });
     if (names.length === 0)
       throw new InputError(

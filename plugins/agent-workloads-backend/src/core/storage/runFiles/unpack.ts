@@ -12,6 +12,7 @@ export const IS_LINK = 'It is a link to another file.';
 /** The API's limit for the path of a file. */
 export const MAX_PATH_LENGTH = 512;
 const DAMAGED = "The archive is damaged, and can't be unpacked.";
+const UNKNOWN_FORMAT = "The rest of the archive has a format that can't be shown.";
 
 export interface ArchiveEntry {
   path: string;
@@ -28,7 +29,7 @@ export function isCompressed(bytes: Buffer): boolean {
   return isGzip(bytes) || isZstd(bytes);
 }
 
-/** False for compressed bytes, because the tar parser would unpack a second layer, past our limit. */
+/** False for compressed bytes, even if they have tar's magic in the right place. */
 export function isTar(bytes: Buffer): boolean {
   const magic = bytes.toString('latin1', 257, 265);
   return (
@@ -53,42 +54,41 @@ export async function decompress(
   }
 }
 
-/**
- * The entries of bytes that `isTar` accepts, without directories. `problem` says why there are no more. Writes nothing to
- * disk. The parser is synchronous as long as each entry is consumed.
- */
+/** The entries of bytes that `isTar` accepts, without directories. `problem` says why there are no more. Writes nothing to disk. */
 export function readTar(
   bytes: Buffer,
   maxEntries: number,
 ): { entries: ArchiveEntry[]; problem?: string } {
   const entries: ArchiveEntry[] = [];
-  let problem: string | undefined;
-  const parser = new Parser({
-    strict: true,
-    onReadEntry(entry) {
-      const { path, type, linkpath } = entry;
-      const chunks: Buffer[] = [];
-      entry.on('end', () => {
-        if (type === 'Directory' || problem) return;
-        if (entries.length >= maxEntries) {
-          problem = describeTooManyFiles(maxEntries);
-          return;
-        }
-        const content = Buffer.concat(chunks);
-        entries.push({ path, type, isLink: Boolean(linkpath), content });
-      });
-      entry.on('data', chunk => chunks.push(chunk));
-    },
-  });
-  parser.on('error', () => {
-    problem = DAMAGED;
-  });
-  parser.on('ignoredEntry', () => {
-    problem ??= "The rest of the archive has a format that can't be shown.";
-  });
-  parser.end(bytes);
-  if (entries.length === 0) problem ??= 'The archive has no files.';
-  return { entries, problem };
+  const parser = new Parser({ strict: true });
+  parser.push(bytes);
+  parser.end();
+  try {
+    for (let event = parser.next(); event; event = parser.next()) {
+      if (event.type !== 'entry') continue;
+      const { path, type, linkpath, ignore } = event.entry;
+      // The body of a sparse file lacks its holes, so it isn't the file's content.
+      if (ignore || type === 'SparseFile') return { entries, problem: UNKNOWN_FORMAT };
+      if (type === 'Directory') continue;
+      if (entries.length >= maxEntries)
+        return { entries, problem: describeTooManyFiles(maxEntries) };
+      const content = readBody(parser);
+      entries.push({ path, type, isLink: Boolean(linkpath), content });
+    }
+  } catch {
+    return { entries, problem: DAMAGED };
+  }
+  return entries.length > 0
+    ? { entries }
+    : { entries, problem: 'The archive has no files.' };
+}
+
+/** Reads the body of the entry that the parser has just found. */
+function readBody(parser: Parser): Buffer {
+  const chunks: Uint8Array[] = [];
+  for (let event = parser.next(); event?.type === 'body'; event = parser.next())
+    chunks.push(event.data);
+  return Buffer.concat(chunks);
 }
 
 export function describeTooManyFiles(limit: number): string {
