@@ -12,7 +12,7 @@ const COMMANDS = ['google-chrome', 'chromium', 'chromium-browser'];
 function cacheDir(): string {
   const manifest = join(
     dirname(require.resolve('@sparticuz/chromium')),
-    '../../package.json',
+    '../package.json',
   );
   const { version }: { version: string } = JSON.parse(
     readFileSync(manifest, 'utf8'),

@@ -16,8 +16,8 @@ const LAUNCHER = 'chrome.sh';
 
 // The package unpacks to TMPDIR. A separate process has its own TMPDIR.
 const UNPACK =
-  "require('@sparticuz/chromium').executablePath().then(console.log)";
-const NODE_RUNTIME = 'nodejs22.x'; // with this value, the package includes NSS and NSPR
+  "require('@sparticuz/chromium').default.executablePath().then(console.log)";
+const NODE_RUNTIME = 'nodejs26.x'; // with this value, the package includes NSS and NSPR
 
 const launcher = (cacheDir: string) => `#!/bin/sh
 export LD_LIBRARY_PATH='${join(cacheDir, 'al2023/lib')}'
