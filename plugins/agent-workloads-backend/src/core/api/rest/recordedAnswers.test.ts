@@ -8,6 +8,9 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { PolicyInput } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { mockCredentials } from '@backstage/backend-test-utils';
+import * as babel from 'prettier/plugins/babel';
+import * as estree from 'prettier/plugins/estree';
+import { format } from 'prettier/standalone';
 import request from 'supertest';
 import { computeDigest } from '../../domain/digest';
 import { formatResolution } from '../../domain/gate/resolution';
@@ -80,7 +83,6 @@ const REPORT = `# Prices of two outdoor shops
 ![Not ours](https://example.com/tracker.png)
 `;
 
-type Formatter = { format(text: string, options: object): string };
 
 const rego = new RegoEngine({ timeoutMs: 30_000 });
 afterAll(() => rego.stop());
@@ -434,9 +436,9 @@ it('answers as the pages expect', async () => {
     fallbackGateSeconds: 259_200,
   });
   await api.stop();
-  const prettier = jest.requireActual<Formatter>('prettier');
-  const text = prettier.format(JSON.stringify(answers, inOrder), {
+  const text = await format(JSON.stringify(answers, inOrder), {
     parser: 'json',
+    plugins: [babel, estree],
   });
   if (process.env.RECORD) writeFileSync(FILE, text);
   expect(readFileSync(FILE, 'utf8')).toBe(text);
