@@ -21,7 +21,7 @@ It needs docker, podman or buildah, and the npm registry.
 
   --tag TAG          version of the images
   --push REGISTRY    name them REGISTRY/…, e.g. registry.example.com/agents, and push them. Log in first.
-  --node IMAGE       start from this image with Node 24; default: the one that the Dockerfiles name
+  --node IMAGE       start from this image with Node.js 26; default: the one that the Dockerfiles name
   --change-node IMAGE  the same for change-steps, which needs a Debian image
   --prepare          only make the files that the Dockerfiles copy, and with --tag the SBOMs`;
 

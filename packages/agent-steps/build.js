@@ -51,7 +51,7 @@ async function main() {
     outdir: draft,
     bundle: true,
     platform: 'node',
-    target: 'node22',
+    target: 'node26',
     format: 'cjs',
     // Libraries tell their errors apart by class name.
     keepNames: true,

@@ -1,7 +1,7 @@
 # The steps with Git and a shell. `npm run images` builds it. By hand, bundle the steps first:
 #   node packages/change-steps/build.js && docker build --tag agent-workloads/change-steps:dev packages/change-steps
 # Build the image of a coding agent FROM this one.
-ARG NODE=docker.io/library/node:24-trixie-slim
+ARG NODE=docker.io/library/node:26-trixie-slim
 FROM ${NODE}
 USER 0:0
 # Many tools fail if their user has no name. nss_wrapper names an ID that the cluster assigns.

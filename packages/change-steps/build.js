@@ -13,7 +13,7 @@ async function main() {
     outfile: draft,
     bundle: true,
     platform: 'node',
-    target: 'node22',
+    target: 'node26',
     format: 'cjs',
     logLevel: 'warning',
   });

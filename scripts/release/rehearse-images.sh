@@ -2,10 +2,10 @@
 # Builds the release's images from their Dockerfiles, and pushes them to a registry on loopback. With `run`, the real
 # cluster pulls them from there, and runs Visual analysis and a change with them.
 # usage: rehearse-images.sh [build|run]...
-# It needs root, Node 24, and Debian's buildah, docker-registry and mmdebstrap. Debian with this Node stands in for the base images.
+# It needs root, Node.js 26, and Debian's buildah, docker-registry and mmdebstrap. Debian with this Node stands in for the base images.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-work=$PWD/.agent-workloads/rehearsal registry=127.0.0.1:23119 base=localhost/stand-in-node
+work=$PWD/.agent-workloads/rehearsal registry=127.0.0.1:23119 base=localhost/stand-in-node:$(node -p process.versions.node)
 version=$(node -p 'require("./package.json").version')
 mkdir -p "$work"
 cat >"$work/registry.yaml" <<EOF
@@ -20,7 +20,7 @@ trap 'kill %1' EXIT
 build() {
   export BUILDAH_ISOLATION=chroot CONTAINERS_REGISTRIES_CONF=$work/registries.conf
   if ! buildah inspect --type image "$base" >/dev/null 2>&1; then
-    mmdebstrap --variant=apt --include=passwd bookworm "$work/debian.tar" http://deb.debian.org/debian
+    mmdebstrap --variant=apt --include=libatomic1,passwd bookworm "$work/debian.tar" http://deb.debian.org/debian
     container=$(buildah from scratch)
     buildah add "$container" "$work/debian.tar" /
     buildah copy "$container" "$(node -p process.execPath)" /usr/local/bin/node
