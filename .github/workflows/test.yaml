@@ -34,7 +34,7 @@ jobs:
       - uses: ./.github/actions/setup
       - run: .ci/job ${{ matrix.job }} "$ALL"
       - if: failure()
-        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         with:
           name: logs-${{ matrix.job }}-${{ github.run_attempt }}
           path: .agent-workloads/logs
@@ -60,7 +60,7 @@ jobs:
       - if: failure()
         run: sudo chown -R "$USER" .agent-workloads
       - if: failure()
-        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
         with:
           name: logs-cluster-${{ github.run_attempt }}
           path: .agent-workloads/logs
