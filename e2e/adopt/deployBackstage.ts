@@ -47,7 +47,7 @@ function withImage(manifest: string, image: Image, port: number): string {
   };
   const document = parseDocument(manifest);
   for (const [key, value] of Object.entries({
-    image: 'agent-workloads/node:24',
+    image: 'agent-workloads/node:26',
     command: image.command,
     workingDir: '/app',
     env: Object.entries(env).map(([name, text]) => ({ name, value: text })),

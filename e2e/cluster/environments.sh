@@ -18,7 +18,7 @@ secret() { # secret NAMESPACE NAME KEY=VALUE...
 
 render_environment() { # render_environment TEAM TITLE: from the skeleton that the portal's template uses, too
   rm -rf "$CONF/environment/$1"
-  "${AGENT_WORKLOADS_NODE:-node}" "$ROOT/scripts/render-environment.js" "$CONF/values.yaml" "$CONF/environment/$1" \
+  node "$ROOT/scripts/render-environment.js" "$CONF/values.yaml" "$CONF/environment/$1" \
     "namespace=$1" "title=$2" "bucket=$1-artifacts"
 }
 prepared() { kubectl -n "$1" wait --for=condition=complete --timeout=1s job -l app.kubernetes.io/name=agent-workloads-prepare; }

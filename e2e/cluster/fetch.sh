@@ -48,7 +48,7 @@ litellm() {
 chromium() {
   local to=$CLUSTER_DIR/chromium
   [ ! -x "$to/chromium" ] || return 0
-  (cd "$ROOT" && "${AGENT_WORKLOADS_NODE:-node}" --import tsx -e \
+  (cd "$ROOT" && node --import tsx -e \
     'require("./packages/dev-cluster/src/services/chrome/unpackChromium").unpackChromium(process.argv[1]).then(console.log)' "$to" >"$LOG/fetch-chromium.log" 2>&1) ||
     { tail -n 20 "$LOG/fetch-chromium.log" >&2 && return 1; }
 }

@@ -48,8 +48,7 @@ libraries() { # libraries FOLDER PROGRAM...: copies the shared libraries that th
   done
 }
 
-# The node that runs the project: 24, as a single file.
-NODE=${AGENT_WORKLOADS_NODE:-$(find "$ROOT/.tools/node_modules/node" "$CLUSTER_DIR/npm" -type f -path '*/bin/node' -size +10M 2>/dev/null | head -1 || true)}
+NODE=$(node -p process.execPath)
 
 with_node() {
   install -D -m 755 "$NODE" "$1/usr/local/bin/node"
@@ -125,7 +124,7 @@ make() {
   node)
     base "$folder"
     with_node "$folder"
-    pack docker.io/agent-workloads/node:24 "$folder" '{"Entrypoint":["node"],"User":"65532:65532"}'
+    pack docker.io/agent-workloads/node:26 "$folder" '{"Entrypoint":["node"],"User":"65532:65532"}'
     ;;
   agent-steps) on_node "$ROOT/packages/agent-steps" "$folder" ;;
   change-steps) # what its Dockerfile installs with apt comes from unpacked packages, and the shell is busybox
@@ -138,7 +137,7 @@ make() {
     pack docker.io/agent-workloads/change-steps:dev "$folder" '{"Entrypoint":["node","/app/main.js"],"User":"65532:65532"}'
     ;;
   portal)
-    "${AGENT_WORKLOADS_NODE:-node}" "$ROOT/scripts/images.js" --prepare
+    node "$ROOT/scripts/images.js" --prepare
     on_node "$ROOT/packages/backend" "$folder"
     ;;
   shop)

@@ -79,7 +79,6 @@ function runScript(name, args, { tools, signal, say }) {
     env: {
       ...tools.env,
       AGENT_WORKLOADS_CLUSTER_DIR: dir,
-      AGENT_WORKLOADS_NODE: tools.node,
     },
     // outside the state folder, which a wipe removes
     logFile: join(dir, 'script-logs', `${name}.log`),

@@ -28,7 +28,7 @@ spec:
         seccompProfile: { type: RuntimeDefault }
       containers:
         - name: browserless
-          image: agent-workloads/node:24
+          image: agent-workloads/node:26
           workingDir: /browserless
           args: [node_modules/@browserless.io/browserless/build/index.js]
           env:

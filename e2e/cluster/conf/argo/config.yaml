@@ -8,7 +8,7 @@ data:
   images: |
     agent-workloads/busybox:1:
       cmd: [sh]
-    agent-workloads/node:24:
+    agent-workloads/node:26:
       entrypoint: [node]
     agent-workloads/agent-steps:dev:
       entrypoint: [node, /app/main.js]

@@ -32,7 +32,7 @@ export const podTemplate = (name: string, args: string[]) => ({
   name,
   podSpecPatch: EXECUTOR_PATCH,
   container: {
-    image: 'agent-workloads/node:24',
+    image: 'agent-workloads/node:26',
     command: ['node'],
     args,
     ...RESTRICTED,
