@@ -3,7 +3,7 @@ FROM ghcr.io/versity/versitygw:v1.8.0 AS versitygw
 USER 65532:65532
 ENTRYPOINT ["versitygw"]
 
-FROM openpolicyagent/opa:1.22.2-static AS opa
+FROM openpolicyagent/opa:1.23.3-static AS opa
 USER 65532:65532
 ENTRYPOINT ["/opa"]
 
@@ -15,13 +15,14 @@ RUN apt-get update \
 ENV PATH=/usr/lib/postgresql/15/bin:/usr/sbin:/usr/bin:/bin LANG=C
 USER 65532:65532
 
-FROM node:24-bookworm-slim AS shop
+FROM node:26-bookworm-slim AS shop
 COPY examples/shop/ /app/shop/
 COPY e2e/cluster/services/shop.js e2e/cluster/services/model.js /app/
 USER 65532:65532
 ENTRYPOINT ["node", "/app/shop.js"]
 
-FROM python:3.11-slim AS python
+# This LiteLLM refuses Python 3.15.
+FROM python:3.14-slim AS python
 ARG LITELLM
 RUN pip install --no-cache-dir --target /litellm "litellm[proxy]==$LITELLM"
 USER 65532:65532

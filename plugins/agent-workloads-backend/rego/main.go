@@ -49,6 +49,8 @@ var requestBuffer, replyBuffer []byte
 
 func init() {
 	debug.SetMemoryLimit(softMemoryLimit)
+	// The heap is small, so at the default of 100 it is collected so often that evaluations take up to a tenth longer.
+	debug.SetGCPercent(150)
 }
 
 //go:wasmexport reserve

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/open-policy-agent/opa/v1/ast"
+	"github.com/open-policy-agent/opa/v1/metrics"
 	"github.com/open-policy-agent/opa/v1/rego"
 	"github.com/open-policy-agent/opa/v1/storage"
 	"github.com/open-policy-agent/opa/v1/storage/inmem"
@@ -160,6 +161,7 @@ func (p *program) evaluate(query string, input ast.Value) (outcome, error) {
 		rego.EvalParsedInput(input),
 		rego.EvalBuiltinErrorList(&failures),
 		rego.EvalExternalCancel(&scheduler),
+		rego.EvalMetrics(metrics.NoOp()),
 	)
 	result := outcome{Failures: summarizeFailures(failures)}
 	if len(results) > 0 {

@@ -250,7 +250,7 @@ export const ENVIRONMENT_IMAGES: Required<EnvironmentValues['images']> = {
   versitygw: 'ghcr.io/versity/versitygw:v1.8.0',
   browserless: 'ghcr.io/browserless/chromium:v2.57.3',
   litellm: 'ghcr.io/berriai/litellm:v1.106.12',
-  opa: 'docker.io/openpolicyagent/opa:1.22.2-static',
+  opa: 'docker.io/openpolicyagent/opa:1.23.3-static',
 };
 
 const ENTITY_REF =

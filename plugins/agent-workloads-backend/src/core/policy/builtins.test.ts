@@ -4,7 +4,7 @@ import { RegoEngine } from './RegoEngine';
 const engine = new RegoEngine({ timeoutMs: 30_000 });
 afterAll(() => engine.stop());
 
-// The engine of earlier releases got each of these wrong. The expected verdicts are those of `opa eval`.
+// The engines of earlier releases got each of these wrong. The expected verdicts are those of `opa eval`.
 it.each([
   ['to_number(split(p.start, ":")[0]) < 9', { start: '03:30' }, 'deny'],
   [
@@ -32,6 +32,11 @@ it.each([
   ['p.quantity * p.price > 100.05', { quantity: 3, price: 33.35 }, 'allow'],
   ['not p.env in {"dev", "test"}', {}, 'allow'],
   ['time.clock([0, p.zone])[0] == 9', { zone: 'Asia/Tokyo' }, 'deny'],
+  [
+    'not object.subset(p.reviews, {"security", "legal"})',
+    { reviews: ['security', 'security'] },
+    'deny',
+  ],
 ])('decides as OPA does: %s', async (condition, parameters, expected) => {
   const text = `package agent_workloads.gate
 
@@ -47,4 +52,22 @@ decision := {"verdict": "deny"} if {
     signal,
   );
   expect(verdict).toBe(expected);
+});
+
+// OPA 1.24 refuses to compile it, which would lose the denial.
+it('denies with a stored policy in which a call can never succeed', async () => {
+  const text = `package agent_workloads.gate
+
+exempt := {"teams": ["ops"]}
+
+is_exempt(rules, action) if action.kind in rules.kinds
+
+decision := {"verdict": "allow"} if {
+	is_exempt(exempt, input.actions[0])
+} else := {"verdict": "deny"}`;
+  const input = { actions: [{ kind: 'refund' }] } as unknown as PolicyInput;
+  const { signal } = new AbortController();
+  await expect(
+    engine.decide({ name: 'test.rego', text }, input, signal),
+  ).resolves.toMatchObject({ verdict: 'deny' });
 });
