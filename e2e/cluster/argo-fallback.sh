@@ -100,7 +100,7 @@ for module in \
   (cd / && go mod download "$module")
   cp -r "$(cd / && go list -m -f '{{.Dir}}' "$module")/." "$folder"
   chmod -R u+w "$folder"
-  printf 'module %s\n\ngo 1.24\n' "$name" >"$folder/go.mod"
+  printf 'module %s\n\ngo 1.27\n' "$name" >"$folder/go.mod"
   go mod edit -replace "$name=$folder"
 done
 

@@ -1,6 +1,6 @@
 module agent-workloads/cluster/argo
 
-go 1.26.0
+go 1.27.0
 
 require github.com/argoproj/argo-workflows/v4 v4.0.7
 

@@ -1,6 +1,6 @@
 module agent-workloads/cluster/kube-score
 
-go 1.26.0
+go 1.27.0
 
 require github.com/zegl/kube-score v1.20.0
 

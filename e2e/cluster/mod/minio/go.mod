@@ -1,6 +1,6 @@
 module agent-workloads/cluster/minio
 
-go 1.26.0
+go 1.27.0
 
 require github.com/minio/minio v0.0.0-20260212201848-7aac2a2c5b7c
 

@@ -1,6 +1,6 @@
 module agent-workloads/cluster/netpol
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/coreos/go-iptables v0.7.0 // indirect
