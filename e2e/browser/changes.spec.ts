@@ -14,7 +14,7 @@ async function describeChange(page: Page, component: string): Promise<void> {
   await page.getByRole('link', { name: 'Change with an agent' }).click();
   await page
     .getByRole('textbox', { name: /^Objective/ })
-    .fill(`Upgrade to Node.js 24 (${freshName('change')})`);
+    .fill(`Upgrade to Node.js 26 (${freshName('change')})`);
 }
 
 test('a batch tries one component, launches the rest, and stops them', async ({

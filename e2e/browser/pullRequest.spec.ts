@@ -14,7 +14,7 @@ const GITEA_PORT = 23998;
 const PATIENTLY = { timeout: 120_000, intervals: [500] };
 
 /** A coding agent is any program that edits files. This one follows the approver's comment. */
-const AGENT = `echo 24 > .nvmrc; if grep -q 'Remove old.txt' "$PROMPT_FILE"; then rm old.txt; fi`;
+const AGENT = `echo 26 > .nvmrc; if grep -q 'Remove old.txt' "$PROMPT_FILE"; then rm old.txt; fi`;
 
 const formatEntity = (name: string): string =>
   JSON.stringify({
@@ -133,7 +133,7 @@ test("the owner sends a change back and approves the next, and Gitea's pull requ
     {
       ...environment,
       pipeline: { name: 'change-component' },
-      objective: 'Upgrade to Node.js 24\n\nVersion 20 is unsupported.',
+      objective: 'Upgrade to Node.js 26\n\nVersion 20 is unsupported.',
       parameters: { component: name },
     },
     { idempotencyKey: randomUUID() },
@@ -163,7 +163,7 @@ test("the owner sends a change back and approves the next, and Gitea's pull requ
 
   const pull = await gitea.getOnlyPullRequest(name);
   expect(pull).toMatchObject({
-    title: `Upgrade to Node.js 24 (${name})`,
+    title: `Upgrade to Node.js 26 (${name})`,
     body: expect.stringContaining('user:default/adam'),
     base: { ref: 'trunk' },
   });

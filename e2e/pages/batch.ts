@@ -43,7 +43,7 @@ const TARGETS: Record<string, Omit<BatchTarget, 'entityRef'>> = {
 /** A batch in many states at once, which the three sample components can't show. */
 export const BATCH: Batch = {
   id: 'example',
-  objective: 'Upgrade to Node.js 24',
+  objective: 'Upgrade to Node.js 26',
   createdBy: 'user:default/rita',
   createdAt: hoursAgo(52),
   canControl: true,
@@ -51,8 +51,8 @@ export const BATCH: Batch = {
     cluster: 'embedded',
     namespace: 'agent-workloads-sample-changes',
     pipeline: { name: 'change-component' },
-    objective: 'Upgrade to Node.js 24',
-    parameters: { command: 'echo 24 > .nvmrc', check: 'npm test' },
+    objective: 'Upgrade to Node.js 26',
+    parameters: { command: 'echo 26 > .nvmrc', check: 'npm test' },
   },
   targetCount: Object.keys(TARGETS).length,
   targets: Object.entries(TARGETS).map(([name, target]) => ({

@@ -147,7 +147,7 @@ test('batch.png', async ({ rita }) => {
   await rita.getByRole('link', { name: 'Change with an agent' }).click();
   await rita
     .getByRole('textbox', { name: /^Objective/ })
-    .fill('Upgrade to Node.js 24');
+    .fill('Upgrade to Node.js 26');
   await pick(rita, 'System', 'online-shop');
   await button(rita, 'Add 2').click();
   await button(rita, 'Launch all 3').click();

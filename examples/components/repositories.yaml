@@ -1,4 +1,4 @@
-# The files of each sample repository. Design Tokens is on Node.js 24 already, so the sample change finds nothing to do there.
+# The files of each sample repository. Design Tokens is on Node.js 26 already, so the sample change finds nothing to do there.
 orders-api:
   README.md: |
     # Orders API
@@ -57,14 +57,14 @@ design-tokens:
 
     The shop's colors and spacing.
   .nvmrc: |
-    24
+    26
   package.json: |
     {
       "name": "design-tokens",
       "version": "1.0.0",
       "private": true,
       "engines": {
-        "node": ">=24"
+        "node": ">=26"
       },
       "scripts": {
         "test": "node --check index.js"

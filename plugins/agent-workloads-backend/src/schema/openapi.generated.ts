@@ -5960,7 +5960,7 @@ export const spec = {
                   "pipeline": {
                     "name": "upgrade-node"
                   },
-                  "objective": "Upgrade to Node.js 24"
+                  "objective": "Upgrade to Node.js 26"
                 },
                 "targets": [
                   "component:default/shop",

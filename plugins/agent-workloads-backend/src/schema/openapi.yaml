@@ -1544,7 +1544,7 @@ paths:
                 namespace: maintenance
                 pipeline:
                   name: upgrade-node
-                objective: Upgrade to Node.js 24
+                objective: Upgrade to Node.js 26
               targets:
                 - component:default/shop
                 - component:default/billing

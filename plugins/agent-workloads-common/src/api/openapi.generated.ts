@@ -8584,7 +8584,7 @@ export interface operations {
                  *         "pipeline": {
                  *           "name": "upgrade-node"
                  *         },
-                 *         "objective": "Upgrade to Node.js 24"
+                 *         "objective": "Upgrade to Node.js 26"
                  *       },
                  *       "targets": [
                  *         "component:default/shop",
