@@ -50,7 +50,7 @@ test('a team adds a pipeline to its environment, and a platform engineer changes
   await expect(
     rita.getByRole('button', { name: /^Environment/ }),
   ).toContainText(namespace);
-  await field(/^Image\W*$/).fill('node:24-slim');
+  await field(/^Image\W*$/).fill('node:26-slim');
   await field(/^Command\W*$/).fill('first');
   await field(/^Command after/).fill('act');
   await unfold(rita, 'Steps');

@@ -105,7 +105,7 @@ spec:
               type: string
               maxLength: 255
               pattern: &image '^[a-z0-9][-a-z0-9._/:@]*(:[-A-Za-z0-9._]+|@sha256:[0-9a-f]{64})$'
-              errorMessage: { pattern: &imageProblem 'Enter an image with a tag, e.g. python:3.13-slim.' }
+              errorMessage: { pattern: &imageProblem 'Enter an image with a tag, e.g. python:3.15-slim.' }
             command:
               title: Command
               description: A shell command that proposes actions in `$AGENT_DIR/out/proposal.json`.
