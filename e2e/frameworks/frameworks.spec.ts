@@ -9,10 +9,10 @@ import { expect } from '@playwright/test';
 import { test } from '../browser/clientFixtures';
 import { ClientProcess, EXAMPLES } from '../browser/ClientProcess';
 import { freshName } from '../browser/freshName';
-import type { Person } from '../Person';
+import { isWaiting, type Person } from '../Person';
 
-const PACKAGES = ['langgraph==1.3.6', 'openai-agents==0.28.0'];
-const VENV = join(__dirname, '../../.tools/python');
+const PACKAGES = ['langgraph==1.3.7', 'openai-agents==0.30.0'];
+const VENV = join(__dirname, '../../.tools/python3.15');
 const PYTHON = join(VENV, 'bin/python');
 const REFUNDS = [
   { customer: 'Noor', amount: 20 },
@@ -50,7 +50,7 @@ const pythonEnv = (folder: string) => ({
 const payments = ({ stdout }: ClientProcess) => stdout.match(/^Paid .*/gm);
 
 test.beforeAll(async () => {
-  execFileSync('python3', ['-m', 'venv', VENV]);
+  execFileSync('python3.15', ['-m', 'venv', VENV]);
   execFileSync(PYTHON, [
     '-m',
     'pip',
@@ -64,9 +64,10 @@ test.beforeAll(async () => {
 
 test.afterAll(() => model.close().closeAllConnections());
 
-/** Returns the ids of Noor's and Sam's requests. */
+/** Returns the ids of Noor's and Sam's requests, once the approver can see both. */
 async function waitForRefunds(client: ClientProcess, approver: Person) {
   const ids = await client.waitForRequests(2);
+  for (const id of ids) await approver.until(id, isWaiting);
   const { title } = await approver.client.getApproval(ids[0] ?? '');
   const [noor = '', sam = ''] = title.includes('Noor') ? ids : ids.reverse();
   return { noor, sam };
@@ -81,10 +82,10 @@ for (const example of ['langgraph_refunds.py', 'openai_refunds.py'])
   }) => {
     const run = () => start(PYTHON, [example, 'job-1'], pythonEnv(folder));
     const cancelled = run();
-    const withdrawn = await cancelled.waitForRequests(2);
+    const withdrawn = await waitForRefunds(cancelled, approver);
     cancelled.kill('SIGTERM');
     expect(await cancelled.exit).not.toBe(0);
-    for (const id of withdrawn)
+    for (const id of Object.values(withdrawn))
       expect((await approver.client.getApproval(id)).isStopped).toBe(true);
 
     const crashed = run();
