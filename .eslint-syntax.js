@@ -3,7 +3,8 @@ module.exports = [
   {
     selector:
       "ExpressionStatement > CallExpression:matches([callee.object.name='fc'][callee.property.name='assert'], [callee.name='assert'][arguments.0.callee.name='property'])",
-    message: "Await fast-check's assert. Otherwise the test passes before it has checked anything.",
+    message:
+      "Await fast-check's assert. Otherwise the test passes before it has checked anything.",
   },
   {
     selector:

@@ -53,13 +53,11 @@ function planWork(shape: Shape, steps: number): ArgoTemplate[] {
       { ...item, retryStrategy: { limit: '2' } },
     ];
   // As in a generated Workflow, each task has its own template. Every other task is a loop with one item.
-  const tasks = range(steps).map(
-    (index): ArgoTask => ({
-      name: `t${index}`,
-      template: isGateTask(shape, index) ? 'gate' : `item-${index}`,
-      ...(index % 2 === 1 && { withItems: [0] }),
-    }),
-  );
+  const tasks = range(steps).map((index): ArgoTask => ({
+    name: `t${index}`,
+    template: isGateTask(shape, index) ? 'gate' : `item-${index}`,
+    ...(index % 2 === 1 && { withItems: [0] }),
+  }));
   return [
     shape === 'sequence'
       ? { name: 'work', steps: tasks.map(task => [task]) }

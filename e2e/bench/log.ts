@@ -30,7 +30,7 @@ async function scroll(browser: Browser, url: string): Promise<void> {
   const frames = page.evaluate(async forMs => {
     const times: number[] = [];
     const end = performance.now() + forMs;
-    for (let now = 0; now < end; ) {
+    for (let now = 0; now < end;) {
       now = await new Promise<number>(requestAnimationFrame);
       times.push(now);
     }

@@ -55,7 +55,7 @@ async function cacheOf<T extends Listed>(
               JSON.parse(text.replaceAll('competitors', `run-${i}`)),
             ),
             metadata: { resourceVersion: '1' },
-          } as R),
+          }) as R,
         stream: () => new Promise<void>(() => {}),
       },
       kind,

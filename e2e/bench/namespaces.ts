@@ -118,9 +118,9 @@ async function timeFailure(
   await until(
     `${namespace} shows its failed run`,
     async () =>
-      (
-        await api.listWorkloads({ namespace })
-      ).items.some(({ phase }) => phase === 'Failed'),
+      (await api.listWorkloads({ namespace })).items.some(
+        ({ phase }) => phase === 'Failed',
+      ),
     10,
   );
   const shown = performance.now() - since;

@@ -88,9 +88,9 @@ async function archiveRun({ client }: Person): Promise<string> {
   const run = await until(
     `${workflow} has completed`,
     async () =>
-      (
-        await client.listWorkloads({ q: workflow })
-      ).items.find(({ phase }) => phase === 'Completed'),
+      (await client.listWorkloads({ q: workflow })).items.find(
+        ({ phase }) => phase === 'Completed',
+      ),
     PATIENCE_MS,
   );
   await cluster.delete(`${toArgoPath(BUSY, 'workflows')}/${workflow}`);
@@ -257,9 +257,7 @@ async function main(): Promise<void> {
   await until(
     'the sample run refunds waits at its gate',
     async () =>
-      (
-        await petra.client.listWorkloads({ namespace: DEMO })
-      ).items.some(
+      (await petra.client.listWorkloads({ namespace: DEMO })).items.some(
         ({ name, phase }) => name === 'refunds' && phase === 'Suspended',
       ),
     PATIENCE_MS,

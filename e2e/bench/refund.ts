@@ -104,9 +104,7 @@ async function playRuns(
   await until(
     'the catalog has the users and their groups',
     async () =>
-      (
-        await adam.ask('/catalog/entities/by-name/user/default/adam')
-      ).ok,
+      (await adam.ask('/catalog/entities/by-name/user/default/adam')).ok,
     STEP_TIMEOUT_MS,
   );
   await rita.untilPipeline('refunds');

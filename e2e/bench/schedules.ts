@@ -35,7 +35,7 @@ async function startSchedules(count: number, db: Knex) {
       namespace: `team-${Math.floor(index / JOBS_PER_TEAM)}`,
       kind: 'CronWorkflow',
       name: `backup-${index}`,
-    } as const);
+    }) as const;
   const put = (index: number, lastScheduledTime: string) => {
     const { namespace, name } = toKey(index);
     store.cronWorkflows.receive(

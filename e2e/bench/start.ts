@@ -35,7 +35,7 @@ const PERSON = 'user:default/grace';
 type Backend = Awaited<ReturnType<typeof serveTestBackend>>;
 
 async function rest({ controllers }: Backend): Promise<void> {
-  for (let quiet = 0; quiet < 3; ) {
+  for (let quiet = 0; quiet < 3;) {
     await new Promise(resolve => setTimeout(resolve, 20));
     quiet = controllers
       .health()
@@ -94,7 +94,7 @@ async function measure(count: number) {
   }
   await rest(first);
   // The notifier has its own queue, and is done when it stops asking the database.
-  for (let last = -Infinity; seen.queries - last > IDLE_QUERIES; ) {
+  for (let last = -Infinity; seen.queries - last > IDLE_QUERIES;) {
     last = seen.queries;
     await new Promise(resolve => setTimeout(resolve, 1000));
   }

@@ -30,9 +30,9 @@ export class Walkthrough {
       'utf8',
     ).replaceAll('http://127.0.0.1:21006', SHOP_URL);
     this.text = heading
-      ? text
+      ? (text
           .split('\n## ')
-          .find(part => part.replace(/^\d+\. /, '').startsWith(heading)) ?? ''
+          .find(part => part.replace(/^\d+\. /, '').startsWith(heading)) ?? '')
       : text;
   }
 

@@ -15,7 +15,10 @@ export class ScratchRepository {
   readonly file = `${this.id}.txt`;
   private readonly api: ForgeApi;
 
-  constructor(private readonly git: Git, private readonly options: Options) {
+  constructor(
+    private readonly git: Git,
+    private readonly options: Options,
+  ) {
     this.api = new ForgeApi(options.repositoryApiUrl, options.environment);
   }
 

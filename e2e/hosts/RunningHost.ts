@@ -27,7 +27,10 @@ export class RunningHost {
   #backend?: ChildProcess;
   #browser?: Browser;
 
-  constructor(readonly folder: string, { plugins }: Host) {
+  constructor(
+    readonly folder: string,
+    { plugins }: Host,
+  ) {
     this.#isDynamic = plugins === 'exported';
   }
 

@@ -120,7 +120,7 @@ export class People {
   /** Polls like the example clients, and then waits for the last webhook. */
   async awaitAnswer(run: string, id: string): Promise<void> {
     const world = this.#world;
-    for (let isEnded = false; !isEnded; ) {
+    for (let isEnded = false; !isEnded;) {
       const sentAt = world.events.length;
       // A replica whose cache lags doesn't know the request yet.
       const { status, body } = await this.#get<Approval>(
@@ -176,9 +176,10 @@ export class People {
   async readAnswer(run: string): Promise<void> {
     const sentAt = this.#world.events.length;
     const { name } = this.#require(run).metadata;
-    const { status, body } = await this.#get<Approval>(`/approvals/${name}`, [
-      404,
-    ]);
+    const { status, body } = await this.#get<Approval>(
+      `/approvals/${name}`,
+      [404],
+    );
     if (status === 200)
       this.#world.record({ kind: 'answered', run, approval: body }, sentAt);
   }
@@ -219,7 +220,7 @@ export class People {
     const path = `/pipelines/embedded/${NAMESPACE}/${pipeline}/policy`;
     const text = toPolicyText(policy);
     this.#world.record({ kind: 'savingPolicy', policy });
-    for (let status = 0; status !== 200; ) {
+    for (let status = 0; status !== 200;) {
       const { version } = (await this.#get<PipelinePolicy>(path)).body;
       const body = { text, tests: '', version };
       ({ status } = await this.send(
@@ -421,9 +422,10 @@ export class People {
     for (let left = MAX_TRIES; left > 0; left -= 1, await this.wait(1)) {
       const { status, body } = await this.send<
         RequestResult & { error?: string }
-      >({ ...request, method: 'POST', by: OPERATOR, key: `start-${run}` }, [
-        409,
-      ]);
+      >(
+        { ...request, method: 'POST', by: OPERATOR, key: `start-${run}` },
+        [409],
+      );
       const kind = status === 409 ? 'launchRefused' : 'launchAccepted';
       world.record({ kind, run, id: body.workload, error: body.error });
       if (status !== 409) return;

@@ -54,7 +54,10 @@ export class Replica implements Host {
   readonly #stop: () => Promise<void>;
   readonly #app = express();
 
-  constructor(readonly name: string, world: World) {
+  constructor(
+    readonly name: string,
+    world: World,
+  ) {
     this.#world = world;
     const { clock, cluster, connection, network, scaffolder } = world;
     this.caches = {

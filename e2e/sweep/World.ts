@@ -141,7 +141,10 @@ export class World {
     }),
   };
 
-  constructor(readonly story: Story, content: Buffer) {
+  constructor(
+    readonly story: Story,
+    content: Buffer,
+  ) {
     this.database = new Database(this.network, content);
     if (story.isConnected) this.#connect();
     else this.#install(NAMESPACE);

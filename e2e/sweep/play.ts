@@ -98,7 +98,7 @@ export async function planReplays(story: Story, { everyCall = false } = {}) {
     const first =
       fault.backup === undefined
         ? 0
-        : world.backups[fault.backup]?.call ?? Infinity;
+        : (world.backups[fault.backup]?.call ?? Infinity);
     return calls.flatMap((call, index): Replay[] => {
       // Argo and people act when the backend is idle, so the last call before that always counts.
       const isLast = calls[index + 1]?.time !== call.time;

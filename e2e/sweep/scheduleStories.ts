@@ -22,7 +22,7 @@ async function readGeneration(people: People): Promise<number> {
 
 /** A call that got no answer may have changed the schedule, so Rita reloads the page after a conflict. */
 async function change(people: People, fields: object): Promise<void> {
-  for (let status = 0; status !== 200; ) {
+  for (let status = 0; status !== 200;) {
     const body = { generation: await readGeneration(people), ...fields };
     ({ status } = await people.send(
       { method: 'PATCH', path: PATH, by: 'rita', body },

@@ -37,7 +37,10 @@ const pathOf = (what: string, { cluster, namespace, name }: Place) =>
 class Reader {
   readonly answers: Answers = {};
 
-  constructor(private readonly name: string, private readonly person: Person) {}
+  constructor(
+    private readonly name: string,
+    private readonly person: Person,
+  ) {}
 
   /** Reads all lists, and the details of all that is in them. Returns the workloads. */
   async everything(): Promise<Array<{ path: string } & WorkloadDetail>> {

@@ -31,7 +31,7 @@ const FIRST_START_CONFIG = join(__dirname, 'app-config.first-start.yaml');
 
 /** Reads until nothing changes any more. */
 async function settledAnswers(people: People): Promise<Answers> {
-  for (let before = await readAnswers(people); ; ) {
+  for (let before = await readAnswers(people); ;) {
     await sleep(3_000);
     const now = await readAnswers(people);
     if (isDeepStrictEqual(before, now)) return now;

@@ -281,9 +281,8 @@ describe.skipIf(isSkipped)('Update all', () => {
         namespace: WAITING,
         name: PIPELINE_ANSWERS.name,
       };
-      const { answers } = await people.petra.client.getPipelineForm(
-        pipelineRef,
-      );
+      const { answers } =
+        await people.petra.client.getPipelineForm(pipelineRef);
 
       platform.rotateS3Key();
       people = await platform.start(AFTER);

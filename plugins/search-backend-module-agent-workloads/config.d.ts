@@ -14,10 +14,7 @@ export interface Config {
          */
         schedule?: {
           frequency:
-            | { cron: string }
-            | string
-            | HumanDuration
-            | { trigger: 'manual' };
+            { cron: string } | string | HumanDuration | { trigger: 'manual' };
           timeout: string | HumanDuration;
           initialDelay?: string | HumanDuration;
           scope?: 'global' | 'local';

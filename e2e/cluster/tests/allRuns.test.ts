@@ -162,9 +162,9 @@ it('keeps the failure of a run whose Workflow and pod are gone, and says that it
   await until(
     `Argo has deleted ${workflow}`,
     async () =>
-      !(
-        await team.kubectl(['get', 'workflows', '--output=name'])
-      ).includes(workflow),
+      !(await team.kubectl(['get', 'workflows', '--output=name'])).includes(
+        workflow,
+      ),
     WAIT_MS,
   );
   const { name, message } = await untilShown(workflow, 'Failed');

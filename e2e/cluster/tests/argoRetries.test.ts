@@ -58,9 +58,9 @@ async function submit(template: string, ...flags: string[]): Promise<Run> {
   const { name } = await until(
     `${workflow} is in the inbox`,
     async () =>
-      (
-        await client.listWorkloads({ waitingForMe: true })
-      ).items.find(({ external }) => external?.workflowName === workflow),
+      (await client.listWorkloads({ waitingForMe: true })).items.find(
+        ({ external }) => external?.workflowName === workflow,
+      ),
     WAIT_MS,
   );
   const ref = { ...place, name };

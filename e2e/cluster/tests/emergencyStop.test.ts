@@ -128,9 +128,9 @@ it(
       await until(
         'all runs have their termination request',
         async () =>
-          (
-            await listOwn(workflowsPath(namespace))
-          ).every(({ spec }) => spec.shutdown === 'Terminate'),
+          (await listOwn(workflowsPath(namespace))).every(
+            ({ spec }) => spec.shutdown === 'Terminate',
+          ),
         10_000 - (Date.now() - began),
       );
       console.info(`All termination requests after ${Date.now() - began} ms`);

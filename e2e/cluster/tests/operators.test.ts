@@ -309,9 +309,9 @@ it("terminates an operator's run in an emergency stop, but not the team's", asyn
     await until(
       'the stop has drained',
       async () =>
-        (
-          await client.listEmergencyStops()
-        ).items.some(stop => stop.id === id && stop.state === 'Stopped'),
+        (await client.listEmergencyStops()).items.some(
+          stop => stop.id === id && stop.state === 'Stopped',
+        ),
       WAIT_MS,
     );
     const left = await team.readWorkflow(own);

@@ -147,9 +147,9 @@ it('keeps a pause that was resumed before the connection became writable', async
   await until(
     'the step after the pause runs',
     async () =>
-      (
-        await petra.client.getAttempt(run, 1)
-      ).nodes.some(({ type, phase }) => type === 'Pod' && phase === 'Running'),
+      (await petra.client.getAttempt(run, 1)).nodes.some(
+        ({ type, phase }) => type === 'Pod' && phase === 'Running',
+      ),
     WAIT_MS,
   );
 

@@ -277,9 +277,8 @@ describe('with the role for retries', () => {
     await until(
       'the gate names the run that calls the template',
       async () =>
-        (
-          await people.adam.client.getGate(run.ref, { attempt: 2, nodeId })
-        ).context?.newerRuns?.[0]?.workflowName === 'caller',
+        (await people.adam.client.getGate(run.ref, { attempt: 2, nodeId }))
+          .context?.newerRuns?.[0]?.workflowName === 'caller',
       WAIT_MS,
     );
     await decide(run, 'reject');
@@ -766,9 +765,9 @@ describe('in a namespace with a limit on parallelism', () => {
     await crowded.argo('submit', '--from=workflowtemplate/busy', '--name=busy');
     const run = await launch('gated', 'production', crowded);
     await until('Argo has postponed the run', async () =>
-      (
-        await crowded.readWorkflow(run.workflow)
-      ).status?.message?.includes('postponed'),
+      (await crowded.readWorkflow(run.workflow)).status?.message?.includes(
+        'postponed',
+      ),
     );
     await crowded.argo('delete', 'busy');
     await approveAfterEdit(run);
@@ -823,9 +822,9 @@ describe("with Argo's archive", () => {
     await untilOpen(run);
     await decide(run, 'reject');
     const archived = await until('Argo has archived the run', async () =>
-      (
-        await listArchivedWorkflows(admin)
-      ).find(({ name }) => name === run.workflow),
+      (await listArchivedWorkflows(admin)).find(
+        ({ name }) => name === run.workflow,
+      ),
     );
     expect(archived.phase).toBe('Failed');
   });

@@ -37,7 +37,7 @@ export function sampleValues(pages: Schema[]): Schema[] {
         isCondition || conditions.includes(`"${name}"`),
     )
     .flatMap(({ name, schema }) =>
-      [schema.type === 'boolean' ? [true, false] : schema.enum ?? []]
+      [schema.type === 'boolean' ? [true, false] : (schema.enum ?? [])]
         .flat()
         .map(value => ({ [name]: value })),
     );

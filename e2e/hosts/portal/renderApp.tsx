@@ -12,8 +12,9 @@ import ReactDOM from 'react-dom/client';
 const headers = { 'x-development-user': 'user:default/adam' };
 const signInPage = SignInPageBlueprint.make({
   params: {
-    loader: async () => props =>
-      <ProxiedSignInPage {...props} provider="development" headers={headers} />,
+    loader: async () => props => (
+      <ProxiedSignInPage {...props} provider="development" headers={headers} />
+    ),
   },
 });
 

@@ -10,19 +10,13 @@ backend.add(
   import('@agent-workloads/backstage-plugin-agent-workloads-backend'),
 );
 backend.add(
-  import(
-    '@agent-workloads/backstage-plugin-catalog-backend-module-agent-workloads'
-  ),
+  import('@agent-workloads/backstage-plugin-catalog-backend-module-agent-workloads'),
 );
 backend.add(
-  import(
-    '@agent-workloads/backstage-plugin-scaffolder-backend-module-agent-workloads'
-  ),
+  import('@agent-workloads/backstage-plugin-scaffolder-backend-module-agent-workloads'),
 );
 backend.add(
-  import(
-    '@agent-workloads/backstage-plugin-search-backend-module-agent-workloads'
-  ),
+  import('@agent-workloads/backstage-plugin-search-backend-module-agent-workloads'),
 );
 
 // Otherwise the process would continue without the plugins that failed.

@@ -51,13 +51,16 @@ const wholeNumber = (min: number, max: number) =>
   z.coerce.number().int().min(min).max(max);
 
 const httpUrl = (protocols: string[]) =>
-  z.string().refine(value => {
-    try {
-      return protocols.includes(new URL(value).protocol);
-    } catch {
-      return false;
-    }
-  }, `must be a URL that starts with ${protocols.map(p => `${p}//`).join(' or ')}`);
+  z.string().refine(
+    value => {
+      try {
+        return protocols.includes(new URL(value).protocol);
+      } catch {
+        return false;
+      }
+    },
+    `must be a URL that starts with ${protocols.map(p => `${p}//`).join(' or ')}`,
+  );
 
 const targetUrls = z.string().transform((value, context): string[] => {
   const fail = (message: string) => {

@@ -106,7 +106,7 @@ describe('a browser that is no help', () => {
       const opened = browser.calls[last] ?? Infinity;
       const later = browser.calls.filter(time => time > opened);
       for (const [index, time] of later.entries()) {
-        const before = index === 0 ? opened : later[index - 1] ?? 0;
+        const before = index === 0 ? opened : (later[index - 1] ?? 0);
         expect(time - before).toBeGreaterThanOrEqual(POLICY.openMs - 20);
       }
       expect(browser.calls.length).toBeLessThanOrEqual(

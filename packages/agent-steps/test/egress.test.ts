@@ -274,8 +274,8 @@ describe('a page in Chrome behind the egress proxy', () => {
     const inner = await site((_, response) => html(response, 'secret'));
     const page = `<h1>Page</h1>
       <img src="${inner.origin}/image.png"><iframe src="${
-      inner.origin
-    }/frame"></iframe>
+        inner.origin
+      }/frame"></iframe>
       <link rel="stylesheet" href="${inner.origin}/style.css">
       <script src="${inner.origin}/script.js"></script>
       <script>

@@ -189,9 +189,8 @@ describe('hostile artifacts', () => {
       `${PREFIX}../../../../other-bucket/x`,
     ];
     // One process for all but the last of them would stop at the first; the schema and the check are pure.
-    const { isSafeKey } = await import(
-      '@agent-workloads/backstage-plugin-agent-workloads-common'
-    );
+    const { isSafeKey } =
+      await import('@agent-workloads/backstage-plugin-agent-workloads-common');
     const accepted = keys.filter(key => isSafeKey(key, PREFIX));
     // Odd names, but below the prefix and nothing else.
     for (const key of accepted) {

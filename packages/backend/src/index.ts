@@ -33,9 +33,7 @@ backend.add(
 );
 backend.add(import('@backstage/plugin-catalog-backend-module-logs'));
 backend.add(
-  import(
-    '@agent-workloads/backstage-plugin-catalog-backend-module-agent-workloads'
-  ),
+  import('@agent-workloads/backstage-plugin-catalog-backend-module-agent-workloads'),
 );
 
 backend.add(localDefinitionModule);
@@ -53,18 +51,14 @@ backend.add(import('@backstage/plugin-search-backend-module-pg'));
 backend.add(import('@backstage/plugin-search-backend-module-catalog'));
 backend.add(import('@backstage/plugin-search-backend-module-techdocs'));
 backend.add(
-  import(
-    '@agent-workloads/backstage-plugin-search-backend-module-agent-workloads'
-  ),
+  import('@agent-workloads/backstage-plugin-search-backend-module-agent-workloads'),
 );
 
 backend.add(import('@backstage/plugin-scaffolder-backend'));
 backend.add(import('@backstage/plugin-scaffolder-backend-module-github'));
 backend.add(import('@backstage/plugin-scaffolder-backend-module-gitlab'));
 backend.add(
-  import(
-    '@agent-workloads/backstage-plugin-scaffolder-backend-module-agent-workloads'
-  ),
+  import('@agent-workloads/backstage-plugin-scaffolder-backend-module-agent-workloads'),
 );
 backend.add(import('@backstage/plugin-user-settings-backend'));
 backend.add(import('@backstage/plugin-events-backend'));

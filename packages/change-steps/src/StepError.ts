@@ -5,7 +5,10 @@ export class StepError extends Error {
 
 /** The server may answer later. `seconds` is how long it has asked to wait. */
 export class Unavailable extends StepError {
-  constructor(message: string, readonly seconds = 0) {
+  constructor(
+    message: string,
+    readonly seconds = 0,
+  ) {
     super(message);
   }
 }

@@ -131,9 +131,8 @@ it('replaces a commit only for the same requester or batch, and announces it', a
 });
 
 it('pushes nothing if what the gate announced no longer holds', async () => {
-  const { propose, change, api, show, pulls } = await createRepository(
-    'announced',
-  );
+  const { propose, change, api, show, pulls } =
+    await createRepository('announced');
   const opening = await propose('echo 1 > x');
   await change('echo 2 > x');
   await expect(opening.approve()).rejects.toThrow(
@@ -154,9 +153,8 @@ it('pushes nothing if what the gate announced no longer holds', async () => {
 });
 
 it('reports before the gate what would fail after it', async () => {
-  const { propose, change, api, git, commit, pulls } = await createRepository(
-    'early',
-  );
+  const { propose, change, api, git, commit, pulls } =
+    await createRepository('early');
   const own = { jobId: 'own' };
   const expectFailure = (cause: RegExp, env = {}) =>
     expect(propose('echo 2 > x', own, env)).rejects.toThrow(cause);
@@ -238,9 +236,8 @@ it.each(HAS_FEWER_VARIANTS ? ['amended'] : ['amended', 'rebased'])(
 it.skipIf(HAS_FEWER_VARIANTS)(
   'replaces a commit with the same diff only to correct it, and otherwise says that it pushes nothing',
   async () => {
-    const { propose, change, show, pulls } = await createRepository(
-      'corrected',
-    );
+    const { propose, change, show, pulls } =
+      await createRepository('corrected');
     const read = (format: string) =>
       show(1, '--no-patch', `--format=${format}`, 'FETCH_HEAD');
     await change('echo 1 > x');
@@ -300,9 +297,8 @@ it.skipIf(HAS_FEWER_VARIANTS)(
 it.skipIf(HAS_FEWER_VARIANTS)(
   'keeps its pull request when the base branch is renamed or the folder changes, but not for another base branch',
   async () => {
-    const { change, inBatch, api, git, show } = await createRepository(
-      'renamed',
-    );
+    const { change, inBatch, api, git, show } =
+      await createRepository('renamed');
     await change('echo 1 > x', inBatch('shop'));
     await git('push', 'origin', 'trunk:release');
     await api('PATCH', '/branches/trunk', { name: 'stable' });

@@ -150,9 +150,8 @@ describe('the pull request step', () => {
   });
 
   it('uses the branch that a released version announced, and finds it after the base branch is renamed', async () => {
-    const { run, git, api, change, onlyPull } = await createRepository(
-      'old-name',
-    );
+    const { run, git, api, change, onlyPull } =
+      await createRepository('old-name');
     await api('PATCH', '/branches/trunk', { name: 'master' });
     const id = hash('component:default/shop', 'master').slice(0, 6);
     const branch = `agent-workloads/shop-${id}-0123abcd`;
@@ -196,9 +195,8 @@ describe('the pull request step', () => {
   });
 
   it('opens one pull request for each component with its own diff, wherever the step is killed', async () => {
-    const { run, pulls, inspect, change, baseCommit } = await createRepository(
-      'killed',
-    );
+    const { run, pulls, inspect, change, baseCommit } =
+      await createRepository('killed');
     const start = Date.now();
     await run();
     const duration = Date.now() - start;

@@ -134,7 +134,7 @@ export class ModelCall {
         { ...this.withListPrice(toEntry(usage.amounts), usage), calls: 0 },
       ];
     // A gateway in front of OpenRouter may repeat only its fee.
-    const cost = report.is_byok ? this.cost : gateway.cost ?? this.cost;
+    const cost = report.is_byok ? this.cost : (gateway.cost ?? this.cost);
     return [
       { ...toEntry(usage.amounts), costUsd: cost },
       ...usage.iterations.map(item => ({

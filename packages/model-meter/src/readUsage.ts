@@ -146,6 +146,6 @@ function extractAmounts(report: Report, model: string): Usage {
   // Gemini and xAI report reasoning beside the completion. Gateways may move it inside, and only the total tells.
   const withReasoning = fields.total_tokens
     ? fields.total_tokens - input
-    : own.output_tokens ?? 0;
+    : (own.output_tokens ?? 0);
   return { ...amounts, output_tokens: Math.max(output, withReasoning) };
 }

@@ -20,7 +20,7 @@ function readLeb128(/** @type {Buffer} */ bytes, /** @type {number} */ start) {
 
 /** @returns {Buffer} */
 function limitMemory(/** @type {Buffer} */ wasm) {
-  for (let start = 8; start < wasm.length; ) {
+  for (let start = 8; start < wasm.length;) {
     const [size, content] = readLeb128(wasm, start + 1);
     const end = content + size;
     if (wasm[start] === MEMORY_SECTION) {

@@ -189,7 +189,7 @@ export class CdpBrowser implements PageBrowser {
     } catch (error) {
       throw new BrowserFailure(
         /Protocol error \(Browser\.getVersion\)/.test(String(error)) &&
-        !/closed/.test(String(error))
+          !/closed/.test(String(error))
           ? "browserless_url of the environment answers, but not with Chrome's DevTools protocol. For Browserless, leave out /playwright"
           : "The browser at browserless_url of the environment can't be reached",
         error,

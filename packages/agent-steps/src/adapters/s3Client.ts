@@ -16,8 +16,7 @@ interface S3Identity {
 }
 
 export type S3Access = { endpoint: string; region: string } & (
-  | S3Keys
-  | S3Identity
+  S3Keys | S3Identity
 );
 
 const CONNECT_MS = 3_000;

@@ -29,7 +29,7 @@ export function pairListings<Before extends Listing, After extends Listing>(
   for (const keyOf of [...KEYS, byOwnPage(before, after)]) {
     const earlier = Map.groupBy([...restBefore], keyOf);
     for (const [key, later] of Map.groupBy([...restAfter], keyOf)) {
-      const candidates = key === undefined ? [] : earlier.get(key) ?? [];
+      const candidates = key === undefined ? [] : (earlier.get(key) ?? []);
       const [[a], [b]] = [candidates, later];
       if (!a || !b || candidates.length > 1 || later.length > 1) continue;
       if (haveDifferentGtins(a, b)) continue;

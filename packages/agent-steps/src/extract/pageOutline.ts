@@ -60,9 +60,8 @@ function countLinks(links: PageElement[], url: string): PageFacts['links'] {
     if (/^\/\w/.test(href)) {
       counts.internal += 1;
     } else if (URL.canParse(href, url)) {
-      counts[
-        new URL(href, url).origin === origin ? 'internal' : 'external'
-      ] += 1;
+      counts[new URL(href, url).origin === origin ? 'internal' : 'external'] +=
+        1;
     }
   }
   return counts;

@@ -35,7 +35,8 @@ const MAX_DEPTH = 1000;
 const FOREIGN =
   /^(svg|math|m[ions]|mtext|annotation-xml|foreignObject|desc|title)$/i;
 const MAX_FOREIGN = 50_000;
-const NOT_RENDERED = /^(script|style|noscript|noembed|noframes|template|title|svg|iframe)$/;
+const NOT_RENDERED =
+  /^(script|style|noscript|noembed|noframes|template|title|svg|iframe)$/;
 const BLOCK =
   /^(address|article|aside|blockquote|br|button|d[dlt]|details|div|fieldset|fig\w+|footer|form|h[1-6r]|header|li|main|nav|[ou]l|option|p|pre|section|select|summary|table|tr)$/;
 const CENTS_CLASS = /cents?\b|decimal|fraction|penn|sup/i;

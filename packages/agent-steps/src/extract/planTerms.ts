@@ -55,7 +55,7 @@ export function readPlanTerms(
   const [before = '', after = ''] = [
     // What follows an earlier price describes that one, unless it is a label for this one.
     locatePrices(text.before, 1).length > 0
-      ? /\n.*:\s*$/.exec(text.before)?.[0] ?? ''
+      ? (/\n.*:\s*$/.exec(text.before)?.[0] ?? '')
       : text.before,
     cutAtNextPrice(text.after, amount).split('\n', MAX_LINES).join('\n'),
   ].map(part => part.replace(/[^\S\n]+/g, ' ').replace(ALTERNATIVE, ''));

@@ -154,7 +154,7 @@ function fromMarkup(
   const isCurrencyWrong = shown && !mayHaveCurrency(shown, offer.currency);
   const currency = isCurrencyWrong
     ? shown.currency
-    : offer.currency ?? shown?.currency;
+    : (offer.currency ?? shown?.currency);
   return {
     ...offer,
     name,

@@ -74,7 +74,7 @@ export function readSchemaProducts(
         budget -= 1;
         return Object.keys(node).length > 2
           ? node
-          : byId.get(node['@id']) ?? node;
+          : (byId.get(node['@id']) ?? node);
       });
   const offersOf = (node: Node, identity = readIdentity(node)): MarkedOffer[] =>
     follow(node.offers ?? node.Offers ?? node.offer).flatMap(offer => {

@@ -150,23 +150,28 @@ function databaseGone(cause: unknown, effort: string): StepError {
 
 function renewUntilDone(options: HoldOptions, lost: AbortController) {
   let lastRenewal = Date.now();
-  const timer = setInterval(async () => {
-    try {
-      if (await options.ledger.renew(options.thread)) {
-        lastRenewal = Date.now();
-        return;
+  const timer = setInterval(
+    async () => {
+      try {
+        if (await options.ledger.renew(options.thread)) {
+          lastRenewal = Date.now();
+          return;
+        }
+        lost.abort(
+          new StepError(
+            'Another pod has taken over this crawl; this one stops.',
+          ),
+        );
+      } catch (error) {
+        options.log.warn('the lease could not be renewed', {
+          message: describeError(error),
+        });
+        if (Date.now() - lastRenewal > options.leaseSeconds * 1000) {
+          lost.abort(new DatabaseSilence(options.leaseSeconds, error));
+        }
       }
-      lost.abort(
-        new StepError('Another pod has taken over this crawl; this one stops.'),
-      );
-    } catch (error) {
-      options.log.warn('the lease could not be renewed', {
-        message: describeError(error),
-      });
-      if (Date.now() - lastRenewal > options.leaseSeconds * 1000) {
-        lost.abort(new DatabaseSilence(options.leaseSeconds, error));
-      }
-    }
-  }, (options.leaseSeconds * 1000) / 4);
+    },
+    (options.leaseSeconds * 1000) / 4,
+  );
   return { stop: () => clearInterval(timer) };
 }

@@ -1,8 +1,4 @@
-import type {
-  BlockContent,
-  PhrasingContent,
-  RootContent,
-} from 'mdast';
+import type { BlockContent, PhrasingContent, RootContent } from 'mdast';
 import { gfmToMarkdown } from 'mdast-util-gfm';
 import { toMarkdown } from 'mdast-util-to-markdown';
 import { toString } from 'mdast-util-to-string';

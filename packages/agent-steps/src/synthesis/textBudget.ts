@@ -44,13 +44,11 @@ export function selectText(
   );
   const reserved = changes?.length ?? 0;
   const readable = listReadablePages(facts);
-  const pages = readable.map(
-    (page, index): PageText => ({
-      number: index + 1,
-      page,
-      fullText: getFullText(page),
-    }),
-  );
+  const pages = readable.map((page, index): PageText => ({
+    number: index + 1,
+    page,
+    fullText: getFullText(page),
+  }));
   const minShare = Math.min(
     MIN_SHARE,
     Math.floor((budget - reserved) / MIN_PAGES),

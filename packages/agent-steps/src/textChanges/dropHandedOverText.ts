@@ -16,7 +16,8 @@ export function dropHandedOverText(
   const [inBefore, inAfter] = [indexHeadings(before), indexHeadings(after)];
   for (const [index, giver] of before.entries()) {
     const next = before[index + 1];
-    const position = (next ? inAfter.get(next.heading) ?? 0 : after.length) - 1;
+    const position =
+      (next ? (inAfter.get(next.heading) ?? 0) : after.length) - 1;
     const taker = after[position];
     if (!taker || taker.heading === giver.heading) continue;
     const others = [

@@ -69,5 +69,7 @@ function sortGroup(items: string[], shared: ReadonlySet<string>): string[] {
     .flatMap(([, same]) => same);
   const slots = new Set(movable);
   let next = 0;
-  return items.map(item => (slots.has(item) ? movable[next++] ?? item : item));
+  return items.map(item =>
+    slots.has(item) ? (movable[next++] ?? item) : item,
+  );
 }

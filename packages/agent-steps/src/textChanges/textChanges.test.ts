@@ -55,7 +55,7 @@ function aCrawl(found: Found): CrawledText {
       const content: PageContent | undefined =
         typeof answer === 'string'
           ? { markdown: text, text, source: 'browser' }
-          : answer ?? undefined;
+          : (answer ?? undefined);
       return {
         url,
         finalUrl: url,

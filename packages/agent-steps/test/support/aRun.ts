@@ -55,24 +55,22 @@ export function aRun(
   });
   const pages = requested
     .filter(({ outcome }) => outcome === 'fetched')
-    .map(
-      ({ url, seed }): FactsPage => ({
-        url,
-        finalUrl: url,
-        site: seed,
-        sha256: '',
-        fetchedAt,
-        truncated: false,
-        ...(options.analyzesSite && {
-          content: { markdown: String(found[url]), source: 'html' },
-        }),
-        facts: extractPage({
-          html: Buffer.from(String(found[url])),
-          contentType: 'text/html; charset=utf-8',
-          url,
-        }),
+    .map(({ url, seed }): FactsPage => ({
+      url,
+      finalUrl: url,
+      site: seed,
+      sha256: '',
+      fetchedAt,
+      truncated: false,
+      ...(options.analyzesSite && {
+        content: { markdown: String(found[url]), source: 'html' },
       }),
-    );
+      facts: extractPage({
+        html: Buffer.from(String(found[url])),
+        contentType: 'text/html; charset=utf-8',
+        url,
+      }),
+    }));
   const crawl: PagesFile = {
     version: 1,
     targetUrls,

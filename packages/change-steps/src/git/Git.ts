@@ -34,7 +34,10 @@ export class GitError extends StepError {
   /** True if the server may answer later. */
   readonly isTemporary: boolean;
 
-  constructor(readonly stderr: string, repository?: string) {
+  constructor(
+    readonly stderr: string,
+    repository?: string,
+  ) {
     const { message, isTemporary } = explainFailure(stderr, repository);
     super(message);
     this.isTemporary = isTemporary;

@@ -45,8 +45,7 @@ const approvedSchema = z.object({
 });
 
 export interface ApprovedChange
-  extends z.infer<typeof parametersSchema>,
-    Identity {
+  extends z.infer<typeof parametersSchema>, Identity {
   patch: Buffer;
   /** The sentence that names the approvers. */
   approval: string;

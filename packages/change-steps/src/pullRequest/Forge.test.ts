@@ -30,7 +30,10 @@ function connect(provider: string, ...replies: Reply[]) {
       const isSignedIn =
         request.headers.get('authorization') === `Bearer ${TOKEN}`;
       const { status = 200, headers = {}, json = {} } = replies.shift() ?? {};
-      return HttpResponse.json(json, { status: isSignedIn ? status : 401, headers });
+      return HttpResponse.json(json, {
+        status: isSignedIn ? status : 401,
+        headers,
+      });
     }),
   );
   const environment = { GIT_PROVIDER: provider, GIT_TOKEN: `${TOKEN}\n` };

@@ -50,7 +50,7 @@ function explainStatus(status: number): string {
   };
   return status >= 500
     ? 'the server is unavailable. Repeat the run later'
-    : causes[status] ?? 'the server refused the request';
+    : (causes[status] ?? 'the server refused the request');
 }
 
 /** The REST API of one repository. It follows neither redirects nor links, so the token goes only to `url`. */

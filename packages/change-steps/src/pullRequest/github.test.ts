@@ -63,7 +63,10 @@ const server = setupServer(
       problems: findGithubProblems(method, url, body),
     });
     const answer = new Map<string, object>(Object.entries(ANSWERS)).get(name);
-    return HttpResponse.json(answer ?? {}, { status: answer ? 200 : 404, headers: {'link': '<next>; rel="next"'} });
+    return HttpResponse.json(answer ?? {}, {
+      status: answer ? 200 : 404,
+      headers: { link: '<next>; rel="next"' },
+    });
   }),
 );
 beforeAll(() => server.listen());

@@ -15,8 +15,10 @@ import type { Log } from './Service';
 /** Enough for PostgreSQL's crash recovery on a busy machine. */
 const START_TIMEOUT_MS = 300_000;
 
-export interface ProgramOptions
-  extends Pick<SpawnOptions, 'cwd' | 'env' | 'uid' | 'gid'> {
+export interface ProgramOptions extends Pick<
+  SpawnOptions,
+  'cwd' | 'env' | 'uid' | 'gid'
+> {
   /** For people, e.g. `Chrome`. */
   name: string;
   command: readonly string[];

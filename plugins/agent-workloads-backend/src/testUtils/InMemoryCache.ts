@@ -6,9 +6,9 @@ import type {
 } from '../core/kube/ClusterStore';
 
 /** A cache that can lag behind, like an informer's. */
-export class InMemoryCache<T extends { metadata: ObjectMeta }>
-  implements ObjectCache<T>
-{
+export class InMemoryCache<
+  T extends { metadata: ObjectMeta },
+> implements ObjectCache<T> {
   readonly #objects = new Map<string, T>();
   readonly #listeners = new Set<(object: T, deleted: boolean) => void>();
   #held: Array<() => void> | undefined;

@@ -230,14 +230,12 @@ export class InMemoryClusterStore implements ClusterStore {
 
   async readWorkload(ref: ObjectRef): Promise<AgentWorkload | undefined> {
     return this.#stored.get(keyOf('AgentWorkload', ref)) as
-      | AgentWorkload
-      | undefined;
+      AgentWorkload | undefined;
   }
 
   async readTemplate(ref: ObjectRef): Promise<WorkflowTemplate | undefined> {
     return this.#stored.get(keyOf('WorkflowTemplate', ref)) as
-      | WorkflowTemplate
-      | undefined;
+      WorkflowTemplate | undefined;
   }
 
   async readWorkflow(ref: ObjectRef): Promise<Workflow | undefined> {

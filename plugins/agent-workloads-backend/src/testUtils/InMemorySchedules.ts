@@ -34,7 +34,7 @@ export class InMemorySchedules implements ScheduleStore {
         computeScheduleDigest(schedule.spec);
     const generation = before
       ? (before.metadata.generation ?? 1) + Number(changed)
-      : schedule.metadata.generation ?? 1;
+      : (schedule.metadata.generation ?? 1);
     this.#version += 1;
     const stored = structuredClone({
       ...schedule,

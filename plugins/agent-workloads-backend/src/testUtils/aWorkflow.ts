@@ -16,12 +16,7 @@ import { aPipelineSpec } from './aTemplate';
 
 /** The stages of the run of `aWorkflow`. */
 export type RunStage =
-  | 'created'
-  | 'scraping'
-  | 'waiting'
-  | 'resumed'
-  | 'succeeded'
-  | 'failed';
+  'created' | 'scraping' | 'waiting' | 'resumed' | 'succeeded' | 'failed';
 
 const NAME = 'competitors-1';
 const at = (minute: number) =>
@@ -143,7 +138,7 @@ function gate(stage: RunStage): ArgoNode {
     name: `${NAME}.suspend-gate`,
     displayName: 'suspend-gate',
     type: 'Suspend',
-    phase: waiting ? 'Running' : ENDS[stage] ?? 'Succeeded',
+    phase: waiting ? 'Running' : (ENDS[stage] ?? 'Succeeded'),
     templateName: 'suspend-gate',
     boundaryID: NAME,
     startedAt: at(5),

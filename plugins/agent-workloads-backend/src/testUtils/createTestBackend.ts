@@ -28,7 +28,8 @@ import { RegoEngine } from '../core/policy/RegoEngine';
 import { PendingPodInspector } from '../core/reconciler/PendingPodInspector';
 
 export interface TestBackendOptions
-  extends Partial<Pick<BackendOptions, 'db' | 'signer' | 'validation'>>,
+  extends
+    Partial<Pick<BackendOptions, 'db' | 'signer' | 'validation'>>,
     Partial<Pick<Edges, 'clock' | 'openRegoEngine'>> {
   /** Default: an empty cluster in memory. */
   connection?: Partial<Cluster>;

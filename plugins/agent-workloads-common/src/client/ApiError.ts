@@ -18,8 +18,7 @@ export class ApiError extends Error {
 export async function refusal(response: Response): Promise<ApiError> {
   const { status, statusText } = response;
   const body = (await response.json().catch(() => undefined)) as
-    | { error?: { name?: string; message?: unknown } }
-    | undefined;
+    { error?: { name?: string; message?: unknown } } | undefined;
   const { name, message } = body?.error ?? {};
   return typeof message === 'string'
     ? new ApiError(status, message, name)

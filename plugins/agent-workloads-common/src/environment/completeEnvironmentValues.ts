@@ -41,11 +41,7 @@ export const NO_PIPELINE = 'none';
  * @public
  */
 export type EnvironmentService =
-  | 's3'
-  | 'postgres'
-  | 'browserless'
-  | 'litellm'
-  | 'opa';
+  's3' | 'postgres' | 'browserless' | 'litellm' | 'opa';
 
 /**
  * The settings of an environment (a namespace that is set up to run pipelines), such as its owner, S3 bucket and
@@ -54,7 +50,8 @@ export type EnvironmentService =
  * @public
  */
 export interface EnvironmentValues
-  extends Partial<ChangeEnvironmentValues>,
+  extends
+    Partial<ChangeEnvironmentValues>,
     Partial<NetworkValues>,
     Partial<PlatformValues> {
   /** The name of the environment's cluster, as listed in `agentWorkloads.clusters` in app-config. */

@@ -168,12 +168,14 @@ export function listNetworkWarnings(given: unknown): string[] {
     ],
     ['the model', values.litellmUrl, egress.litellm, 'litellmCidrs'],
     ['the proxy', values.proxyUrl],
-    ...splitUrls(values.allowedRepositories).map(
-      (address): Service => ['the Git server', address],
-    ),
-    ...splitUrls(values.allowedHosts).map(
-      (host): Service => ['the private host', `http://${host}`],
-    ),
+    ...splitUrls(values.allowedRepositories).map((address): Service => [
+      'the Git server',
+      address,
+    ]),
+    ...splitUrls(values.allowedHosts).map((host): Service => [
+      'the private host',
+      `http://${host}`,
+    ]),
   ];
   const warnings = [
     ...findMisreadEndpoint(values),

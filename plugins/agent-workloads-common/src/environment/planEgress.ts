@@ -4,8 +4,7 @@ import { hostOf, isInNoProxy, noProxyOf } from './noProxy';
 import type { PlatformValues } from './platformValues';
 
 export interface EgressInput
-  extends NetworkValues,
-    Pick<PlatformValues, 's3Identity'> {
+  extends NetworkValues, Pick<PlatformValues, 's3Identity'> {
   namespace: string;
   serviceNamespaces: string[];
   serviceCidrs: string[];

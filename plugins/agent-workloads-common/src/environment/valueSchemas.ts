@@ -102,7 +102,7 @@ export const flag = z.preprocess(
 );
 
 export const limit = z.preprocess(
-  given => (given === '' ? undefined : given ?? undefined),
+  given => (given === '' ? undefined : (given ?? undefined)),
   z.number('must be a number').positive('must be above 0').optional(),
 );
 

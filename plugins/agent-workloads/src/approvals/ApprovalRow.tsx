@@ -57,7 +57,7 @@ export const ApprovalRow = (props: {
     parseDraft(getStoredItem(getDraftKey(me, workload, dossier.gate))) !==
       undefined;
   const reason = dossier
-    ? getReasonToOpenGate(dossier, files) ?? (hasDraft ? 'draft' : undefined)
+    ? (getReasonToOpenGate(dossier, files) ?? (hasDraft ? 'draft' : undefined))
     : 'details';
   const to = links.gate(workload, waiting);
   const actions = dossier?.actions.flatMap(({ runs }) => runs ?? []);
@@ -73,7 +73,7 @@ export const ApprovalRow = (props: {
       ? t('approvals.unread', { problem })
       : t(`approvals.needsPage.${reason}`));
   const isPlain = isConnected || (dossier && !dossier.gate.proposalDigest);
-  const count = isPlain ? undefined : actions?.length ?? waiting.actions;
+  const count = isPlain ? undefined : (actions?.length ?? waiting.actions);
   // A change is always one action, so only its summary says how large it is.
   const size =
     workload.target && dossier?.summary ? (

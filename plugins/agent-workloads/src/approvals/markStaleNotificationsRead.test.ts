@@ -26,7 +26,7 @@ async function getMarkedAsRead(
   ];
   await markStaleNotificationsRead(
     {
-      getNotifications: async () => ({ notifications, totalCount: 0 } as never),
+      getNotifications: async () => ({ notifications, totalCount: 0 }) as never,
       updateNotifications,
     },
     {
@@ -39,7 +39,7 @@ async function getMarkedAsRead(
       api: {
         listClusters: async () => [{ name: 'main', ...cluster }] as never,
         listWorkloads: async () =>
-          ({ items, nextCursor: options.nextCursor } as never),
+          ({ items, nextCursor: options.nextCursor }) as never,
       },
     },
     { signal: new AbortController().signal },

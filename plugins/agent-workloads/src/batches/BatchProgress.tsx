@@ -41,7 +41,7 @@ export const BatchProgress = ({
   const outdated = targets.filter(one => one.pullRequest?.isOutdated).length;
   const total = targets.length - unchanged;
   const mergedAt = targets.flatMap(({ pullRequest }) =>
-    pullRequest?.state === 'merged' ? pullRequest.endedAt ?? [] : [],
+    pullRequest?.state === 'merged' ? (pullRequest.endedAt ?? []) : [],
   );
   // Other pipelines, and environments that only push branches, have nothing to merge.
   const isTracked = targets.some(

@@ -30,7 +30,7 @@ export function useChangeEffects(
   );
   // Keeps the list from flickering while the user types.
   const last = useRef(data);
-  last.current = name ? data ?? last.current : undefined;
+  last.current = name ? (data ?? last.current) : undefined;
   if (error) {
     const reason = error.message;
     return {

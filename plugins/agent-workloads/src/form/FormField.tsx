@@ -70,7 +70,7 @@ export const FormField = (props: {
             {problem ?? help}
           </>
         ) : (
-          problem ?? help
+          (problem ?? help)
         )
       }
       InputLabelProps={

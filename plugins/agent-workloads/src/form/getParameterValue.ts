@@ -3,5 +3,5 @@ export function getParameterValue(
   values: Readonly<Record<string, string>>,
   name: string,
 ): string {
-  return Object.hasOwn(values, name) ? values[name] ?? '' : '';
+  return Object.hasOwn(values, name) ? (values[name] ?? '') : '';
 }

@@ -62,8 +62,8 @@ function GateSwitch(props: {
     >
       {props.gates.map(gate => (
         <MenuItem key={gate.nodeId} value={gate.nodeId}>
-          {gate.beforeStart ? t('gate.start.title') : gate.title ?? gate.name} ·{' '}
-          {t(`common.gateState.${gate.state}`)}
+          {gate.beforeStart ? t('gate.start.title') : (gate.title ?? gate.name)}{' '}
+          · {t(`common.gateState.${gate.state}`)}
         </MenuItem>
       ))}
     </TextField>

@@ -73,7 +73,7 @@ export function explainGate(
   usage?: WorkloadDetail['usage'],
 ): { sentence: string; objections: string[] } {
   const actionMessages = new Set(actions.map(({ reason }) => reason?.message));
-  const reasons = (policy?.verdict === 'allow' ? [] : policy?.reasons ?? [])
+  const reasons = (policy?.verdict === 'allow' ? [] : (policy?.reasons ?? []))
     .filter(({ message }) => !actionMessages.has(message))
     // Two rules can have the same words.
     .filter(

@@ -63,7 +63,7 @@ export function usePreviousProposal(
       const requested = sentBack?.outcome?.selection;
       return {
         actions: actions.map(({ proposed, runs }) =>
-          requested ? proposed : runs ?? proposed,
+          requested ? proposed : (runs ?? proposed),
         ),
         questions,
         requested,

@@ -35,13 +35,11 @@ export function FigureTable<Row extends InsightFigures>(props: {
       width: wide,
       render: props.renderName,
     },
-    ...figures.map(
-      (name): Column<Row> => ({
-        title: t(`insights.figure.${name}`),
-        align: 'right',
-        render: row => format(row, name),
-      }),
-    ),
+    ...figures.map((name): Column<Row> => ({
+      title: t(`insights.figure.${name}`),
+      align: 'right',
+      render: row => format(row, name),
+    })),
     {
       title: t('insights.longestWait'),
       align: 'right',

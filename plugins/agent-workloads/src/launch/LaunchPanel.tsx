@@ -253,7 +253,7 @@ export const LaunchPanel = (props: {
       <LaunchNotices
         problems={[
           ...(valuesProblem ? [valuesProblem] : []),
-          ...(dryRun ? dryRunProblems.others : pipeline?.problems ?? []),
+          ...(dryRun ? dryRunProblems.others : (pipeline?.problems ?? [])),
         ]}
         warnings={dryRun?.warnings ?? []}
       />

@@ -65,7 +65,7 @@ export function deriveLaunch(t: Text, options: Options): DerivedLaunch {
   const source =
     pipeline?.targetParameter || input.usesPipelineRules
       ? { ...origin, spec: { ...origin?.spec, approval: undefined } }
-      : origin ?? {};
+      : (origin ?? {});
   const request =
     pipeline && withHiddenFields(toLaunchRequest(pipeline, form), source);
   const problems = {
@@ -128,7 +128,7 @@ function fillForm(
     ...(pipeline?.targetParameter
       ? toTargetForm(pipeline, filled, createsBatch)
       : filled),
-    owner: owners.includes(typed.owner) ? typed.owner : owners[0] ?? '',
+    owner: owners.includes(typed.owner) ? typed.owner : (owners[0] ?? ''),
   };
 }
 

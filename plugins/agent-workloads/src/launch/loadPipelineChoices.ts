@@ -63,7 +63,7 @@ export async function loadPipelineChoices(
   // The first page may only count the gap that hides the named pipeline.
   const gaps = [
     ...first.incomplete,
-    ...(pipeline?.includes('/') ? named?.incomplete ?? [] : []),
+    ...(pipeline?.includes('/') ? (named?.incomplete ?? []) : []),
   ];
   return {
     items: distinctBy(items, toPipelineKey),

@@ -56,8 +56,8 @@ export function usePipelineChoices(
   const pipelines = [...new Set([...suggested, ...offered])];
   if (isUnclear) return { pipelines, suggested, remember, unclearName: inUrl };
   const chosen = inUrl
-    ? getOnlyKey(named) ?? inUrl
-    : getOnlyKey(suggested) ?? getOnlyKey(pipelines);
+    ? (getOnlyKey(named) ?? inUrl)
+    : (getOnlyKey(suggested) ?? getOnlyKey(pipelines));
   return { pipelines, suggested, remember, chosen };
 }
 

@@ -51,7 +51,7 @@ export const GateChip = (props: {
   const t = useText();
   const name = gate.beforeStart
     ? t('gate.start.title')
-    : gate.title ?? gate.name;
+    : (gate.title ?? gate.name);
   return (
     <Link to={to} title={isNamed ? name : gate.approvers?.join(', ')}>
       <StatusLabel tone={gate.waitingForMe ? 'waiting' : 'idle'}>

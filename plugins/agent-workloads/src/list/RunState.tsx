@@ -46,7 +46,7 @@ export const RunProblem = ({ run }: { run: WorkloadSummary }) => {
   const waiting =
     run.phase === 'Pending' && run.message && splitBudgetLink(run.message).text;
   const problem = failure
-    ? errorCause(failure) ?? failure
-    : run.blocked ?? waiting;
+    ? (errorCause(failure) ?? failure)
+    : (run.blocked ?? waiting);
   return problem ? <TruncatedText text={problem} /> : null;
 };

@@ -31,7 +31,9 @@ export function findNeededIds<T extends Row>(
 function getId(row: Row): string {
   const name = row.external?.workflowName;
   const start = `${getRunTitle(row)}-`;
-  return name?.startsWith(start) ? name.slice(start.length) : name ?? row.name;
+  return name?.startsWith(start)
+    ? name.slice(start.length)
+    : (name ?? row.name);
 }
 
 /** A generated name starts with that of the template or the CronWorkflow. */

@@ -10,7 +10,7 @@ export function getRunTitle({
   external,
 }: TitledRun): string {
   return objective === external?.workflowName
-    ? external.cronWorkflow ?? pipeline?.title ?? pipeline?.name ?? objective
+    ? (external.cronWorkflow ?? pipeline?.title ?? pipeline?.name ?? objective)
     : objective;
 }
 

@@ -32,9 +32,10 @@ export function shortenValue(
     ]);
   return keepRanges(text, [
     [0, CONTEXT_LENGTH],
-    ...parts.map(
-      ([start, end]): Range => [start - CONTEXT_LENGTH, end + CONTEXT_LENGTH],
-    ),
+    ...parts.map(([start, end]): Range => [
+      start - CONTEXT_LENGTH,
+      end + CONTEXT_LENGTH,
+    ]),
     [length - CONTEXT_LENGTH, length],
   ]);
 }

@@ -55,7 +55,7 @@ export function getRuleGroup(
     (terms.threshold !== undefined && hasOnly(rule, ['threshold-unknown'])) ||
     (terms.opaPolicy === 'permissive' && hasOnly(rule, STRICT_ONLY)) ||
     (takesUrls === false && hasOnly(rule, WEB_PAGE_CODES));
-  return isUnlikely ? 'unlikely' : rule.verdict ?? 'other';
+  return isUnlikely ? 'unlikely' : (rule.verdict ?? 'other');
 }
 
 /** E.g. "95%" for "0.95". */

@@ -101,16 +101,14 @@ describe('the steps of a run', () => {
   });
 
   it('say how far they are while they run', async () => {
-    const nodes = ['reads', 'pays'].map(
-      (id): NodeView => ({
-        id,
-        name: `run.${id}`,
-        displayName: id,
-        type: 'Pod',
-        phase: id === 'reads' ? 'Running' : 'NotStarted',
-        children: [],
-      }),
-    );
+    const nodes = ['reads', 'pays'].map((id): NodeView => ({
+      id,
+      name: `run.${id}`,
+      displayName: id,
+      type: 'Pod',
+      phase: id === 'reads' ? 'Running' : 'NotStarted',
+      children: [],
+    }));
     mockSteps(nodes);
     jest
       .spyOn(RecordedPortal.prototype, 'readLog')

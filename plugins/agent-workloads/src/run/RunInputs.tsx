@@ -84,13 +84,11 @@ export const RunInputs = (props: {
   useEffect(() => onChange(inputs), [onChange, inputs]);
   const dropped = (
     pipeline ? listDroppedParameters(pipeline, start.chosen) : []
-  ).map(
-    ([name, lastValue]): ParameterChange => ({
-      name,
-      lastValue,
-      effect: 'dropped',
-    }),
-  );
+  ).map(([name, lastValue]): ParameterChange => ({
+    name,
+    lastValue,
+    effect: 'dropped',
+  }));
   const notice = (
     <ParameterChanges
       title={t(

@@ -20,18 +20,16 @@ function mockSteps(
     { name: 'main', image: 'node:22' },
     { name: 'db', image: 'postgres:17' },
   ];
-  const nodes = Object.entries(phases).map(
-    ([id, phase]): NodeView => ({
-      id,
-      name: `deploy-1.${id}`,
-      displayName: id,
-      type: 'Pod',
-      phase,
-      children: [],
-      pod: { name: `run-${id}-42`, containers },
-      ...changes[id],
-    }),
-  );
+  const nodes = Object.entries(phases).map(([id, phase]): NodeView => ({
+    id,
+    name: `deploy-1.${id}`,
+    displayName: id,
+    type: 'Pod',
+    phase,
+    children: [],
+    pod: { name: `run-${id}-42`, containers },
+    ...changes[id],
+  }));
   jest.spyOn(RecordedPortal.prototype, 'getAttempt').mockResolvedValue(
     anAttempt(Date.now(), {
       ...RUNNING,

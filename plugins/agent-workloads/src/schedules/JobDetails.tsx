@@ -97,7 +97,7 @@ function Settings({ job, schedule, cron: { data: cron } }: Props) {
   });
   const { createdAt } = schedule ?? cron ?? {};
   const policy = schedule
-    ? schedule.timing.concurrencyPolicy ?? 'Allow'
+    ? (schedule.timing.concurrencyPolicy ?? 'Allow')
     : cron?.concurrencyPolicy;
   const {
     startingDeadlineSeconds: deadline,

@@ -1,6 +1,4 @@
-import {
-  mockCredentials,
-} from '@backstage/backend-test-utils';
+import { mockCredentials } from '@backstage/backend-test-utils';
 import type { JsonObject } from '@backstage/types';
 import { http, HttpResponse } from 'msw';
 import { parse } from 'yaml';
@@ -102,16 +100,19 @@ function backend(
         const state = states[Math.min(calls.status, states.length - 1)];
         calls.status += 1;
         if (state === 503)
-          return HttpResponse.json({
+          return HttpResponse.json(
+            {
               error: {
                 name: 'ServiceUnavailableError',
                 message: 'The cluster does not answer',
               },
               response: { statusCode: 503 },
-            }, { status: 503 });
+            },
+            { status: 503 },
+          );
         const items = objects.map((key: object, index: number) => ({
           ...key,
-          state: index === 0 ? state : options.others ?? 'Ready',
+          state: index === 0 ? state : (options.others ?? 'Ready'),
           ...(index === 0 &&
             state !== 'Ready' && { message: '0 of 1 pods run' }),
         }));
@@ -427,10 +428,13 @@ describe('kubernetes:apply', () => {
     const message = 'You may not do this in embedded/team-a';
     server.use(
       http.post(`${BASE}/clusters/embedded/manifests/plan`, () =>
-        HttpResponse.json({
+        HttpResponse.json(
+          {
             error: { name: 'NotAllowedError', message },
             response: { statusCode: 403 },
-          }, { status: 403 }),
+          },
+          { status: 403 },
+        ),
       ),
     );
     const { error } = await run({ input: INPUT });
@@ -443,13 +447,16 @@ describe('kubernetes:apply', () => {
     });
     server.use(
       http.post(`${BASE}/clusters/embedded/manifests/plan`, () =>
-        HttpResponse.json({
+        HttpResponse.json(
+          {
             error: {
               name: 'InputError',
               message: 'manifests[1].kind: is not allowed; manifests[7]: no',
             },
             response: { statusCode: 400 },
-          }, { status: 400 }),
+          },
+          { status: 400 },
+        ),
       ),
     );
     const { error } = await run({
@@ -499,11 +506,14 @@ describe('with the version that the author saw', () => {
     server.use(
       http.get(`${BASE}/environments/embedded/team-a`, () =>
         basis === undefined
-          ? HttpResponse.json({ error: { name: 'NotFoundError', message: 'none' } }, { status: 404 })
+          ? HttpResponse.json(
+              { error: { name: 'NotFoundError', message: 'none' } },
+              { status: 404 },
+            )
           : HttpResponse.json({
-                checks: [],
-                form: { basis, answers: { owner: 'group:default/market' } },
-              }),
+              checks: [],
+              form: { basis, answers: { owner: 'group:default/market' } },
+            }),
       ),
     );
   const applyTo = (basis: string, checkpoints = new Map()) => {

@@ -1,9 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import {
-  createMockDirectory,
-} from '@backstage/backend-test-utils';
+import { createMockDirectory } from '@backstage/backend-test-utils';
 import { http, HttpResponse } from 'msw';
 import { parse, parseAllDocuments } from 'yaml';
 import type { ManifestRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';

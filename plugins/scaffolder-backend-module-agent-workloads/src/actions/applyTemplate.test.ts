@@ -68,15 +68,15 @@ function backend(problems: LintProblem[] = []) {
     ),
     http.get(`${BASE}/environments`, () =>
       HttpResponse.json({
-          items: [
-            {
-              cluster: 'embedded',
-              namespace: 'team-a',
-              owner: 'research',
-              mayLaunch: false,
-            },
-          ],
-        }),
+        items: [
+          {
+            cluster: 'embedded',
+            namespace: 'team-a',
+            owner: 'research',
+            mayLaunch: false,
+          },
+        ],
+      }),
     ),
     keep(planned, 'plan'),
     keep(applied, 'apply'),
@@ -198,12 +198,10 @@ describe('argo:workflow-template:apply', () => {
 describe('with the basis of a form', () => {
   const exists = (form?: object) =>
     server.use(
-      http.get(
-        `${BASE}/pipelines/embedded/team-a/analysis/form`,
-        () =>
-          form
-            ? HttpResponse.json({ managers: [], ...form })
-            : HttpResponse.json({ error: { message: 'None' } }, { status: 404 }),
+      http.get(`${BASE}/pipelines/embedded/team-a/analysis/form`, () =>
+        form
+          ? HttpResponse.json({ managers: [], ...form })
+          : HttpResponse.json({ error: { message: 'None' } }, { status: 404 }),
       ),
     );
   const runWith = (basis: string, checkpoints?: Map<string, JsonValue>) =>

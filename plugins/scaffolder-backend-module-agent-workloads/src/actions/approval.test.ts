@@ -93,7 +93,12 @@ function aPortal(approval: object = WAITING) {
       if (new URL(request.url).searchParams.get('dryRun') === 'true') {
         found.previews += 1;
         const terms = { mode: 'Manual', approvers: ['group:default/platform'] };
-        return HttpResponse.json({ name: 'x', terms, problems: [], warnings: ['Nobody'] });
+        return HttpResponse.json({
+          name: 'x',
+          terms,
+          problems: [],
+          warnings: ['Nobody'],
+        });
       }
       found.launches.set(request.headers.get('idempotency-key') ?? '', body);
       const { cluster, namespace } = body;
@@ -101,15 +106,12 @@ function aPortal(approval: object = WAITING) {
       const workload = { cluster, namespace, name, uid: 'uid-1' };
       return HttpResponse.json({ workload });
     }),
-    http.get(
-      `${BASE}/workloads/:cluster/:ns/:name/approval`,
-      ({ request }) => {
-        expect(new URL(request.url).searchParams.get('uid')).toBe('uid-1');
-        const { proposal } = found;
-        const all = { proposal, actions: proposal.actions, answers: {} };
-        return HttpResponse.json({ message: '', ...all, ...found.approval });
-      },
-    ),
+    http.get(`${BASE}/workloads/:cluster/:ns/:name/approval`, ({ request }) => {
+      expect(new URL(request.url).searchParams.get('uid')).toBe('uid-1');
+      const { proposal } = found;
+      const all = { proposal, actions: proposal.actions, answers: {} };
+      return HttpResponse.json({ message: '', ...all, ...found.approval });
+    }),
   );
   return found;
 }
@@ -215,8 +217,14 @@ it('holds a task that starts during an emergency stop, and asks after Retry', as
   const found = aPortal();
   const error = { name: 'ConflictError', message: 'Emergency stop' };
   server.use(
-    http.post(`${BASE}/approvals`, () =>
-      HttpResponse.json({ error, response: { statusCode: 409 } }, { status: 409 }), { once: true },
+    http.post(
+      `${BASE}/approvals`,
+      () =>
+        HttpResponse.json(
+          { error, response: { statusCode: 409 } },
+          { status: 409 },
+        ),
+      { once: true },
     ),
   );
   const held = await run();
@@ -307,7 +315,9 @@ describe('a partial approval', () => {
   async function decide(later: object[], proposed: object, approved?: object) {
     const found = aPortal();
     // A waiting task with a `failure()` step tries to cancel itself.
-    server.use(http.post('*/cancel', () => new HttpResponse(null, { status: 403 })));
+    server.use(
+      http.post('*/cancel', () => new HttpResponse(null, { status: 403 })),
+    );
     const actions = [proposed, { ...tell }];
     found.proposal = { confidence: 1, actions };
     const steps = [

@@ -18,16 +18,22 @@ function backend(...answers: Answer[]) {
   const asked: string[] = [];
   server.use(
     http.get(`${BASE}/environments/embedded/team-a`, () =>
-      HttpResponse.json({ bucket: 'team-a-files', dataLoss: ['All is deleted.'] }),
+      HttpResponse.json({
+        bucket: 'team-a-files',
+        dataLoss: ['All is deleted.'],
+      }),
     ),
     http.delete(`${BASE}/environments/embedded/team-a`, ({ request }) => {
       const answer = answers[Math.min(asked.length, answers.length - 1)];
       asked.push(new URL(request.url).search);
       if (answer && 'status' in answer)
-        return HttpResponse.json({
+        return HttpResponse.json(
+          {
             error: { name: answer.name, message: 'It is so' },
             response: { statusCode: answer.status },
-          }, { status: answer.status });
+          },
+          { status: answer.status },
+        );
       return HttpResponse.json(answer);
     }),
   );

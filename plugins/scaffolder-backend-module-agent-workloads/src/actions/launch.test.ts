@@ -1,8 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import {
-  mockCredentials,
-} from '@backstage/backend-test-utils';
+import { mockCredentials } from '@backstage/backend-test-utils';
 import { createMockActionContext } from '@backstage/plugin-scaffolder-node-test-utils';
 import { http, HttpResponse } from 'msw';
 import { parse } from 'yaml';
@@ -48,27 +46,41 @@ function backend() {
     key: string | null;
   }> = [];
   server.use(
-    http.post<never, Record<string, unknown>>(`${BASE}/workloads`, async ({ request }) => {
-      const body = await request.json();
-      const token = request.headers.get('authorization');
-      const key = request.headers.get('idempotency-key');
-      requests.push({ body, token, key });
-      const { name = 'named-by-backend' } = body;
-      if (new URL(request.url).searchParams.get('dryRun') === 'true') {
-        return HttpResponse.json({ name, manifest: '', terms: {}, problems: [] });
-      }
-      return HttpResponse.json({ ...body, name, warnings: ['Nobody is asked'] }, { status: 201 });
-    }),
+    http.post<never, Record<string, unknown>>(
+      `${BASE}/workloads`,
+      async ({ request }) => {
+        const body = await request.json();
+        const token = request.headers.get('authorization');
+        const key = request.headers.get('idempotency-key');
+        requests.push({ body, token, key });
+        const { name = 'named-by-backend' } = body;
+        if (new URL(request.url).searchParams.get('dryRun') === 'true') {
+          return HttpResponse.json({
+            name,
+            manifest: '',
+            terms: {},
+            problems: [],
+          });
+        }
+        return HttpResponse.json(
+          { ...body, name, warnings: ['Nobody is asked'] },
+          { status: 201 },
+        );
+      },
+    ),
   );
   return requests;
 }
 
 const failing = (status: number, name: string, message: string) =>
   http.post(`${BASE}/workloads`, () =>
-    HttpResponse.json({
+    HttpResponse.json(
+      {
         error: { name, message },
         response: { statusCode: status },
-      }, { status }),
+      },
+      { status },
+    ),
   );
 
 describe('agent-workload:launch', () => {
@@ -201,13 +213,13 @@ describe('agent-workload:launch', () => {
     server.use(
       http.post(`${BASE}/workloads`, () =>
         HttpResponse.json({
-            manifest: '',
-            terms: {},
-            problems: [
-              { field: 'spec.jobId', message: 'The job id is empty' },
-              { message: 'The name is taken' },
-            ],
-          }),
+          manifest: '',
+          terms: {},
+          problems: [
+            { field: 'spec.jobId', message: 'The job id is empty' },
+            { message: 'The name is taken' },
+          ],
+        }),
       ),
     );
     await expect(action.handler(contextOf({ isDryRun: true }))).rejects.toThrow(

@@ -239,7 +239,7 @@ export const createPullRequestAction = ({
             list.find(other => other.branch.startsWith(`${stem}-`))?.url;
           const proposedUrl =
             unattended && !isDryRun && written.size > 0
-              ? findSame(others) ??
+              ? (findSame(others) ??
                 (await repositories.proposals.claim(
                   `${repository.url} ${stem}`,
                   () =>
@@ -247,7 +247,7 @@ export const createPullRequestAction = ({
                       .listOpenPullRequests(repository, reading)
                       .then(findSame),
                   reading,
-                ))
+                )))
               : undefined;
           if (proposedUrl) {
             logger.info(`${PHRASES.proposed}${proposedUrl}`);

@@ -9,7 +9,10 @@ const action = createTestEnvironmentAction(portal);
 async function runWith(status: number, body: object, ...first: HttpHandler[]) {
   server.use(
     ...first,
-    http.get(`${BASE}/environments`, () => new HttpResponse(null, { status: 403 })),
+    http.get(
+      `${BASE}/environments`,
+      () => new HttpResponse(null, { status: 403 }),
+    ),
     http.all(`${BASE}/environments/embedded/team-a/trial`, () =>
       HttpResponse.json(body, { status }),
     ),
@@ -43,8 +46,14 @@ describe('agent-workload:environment:test', () => {
 
   it('waits until the backend has listed a new environment', async () => {
     const error = { name: 'ServiceUnavailableError', message: 'Not yet' };
-    const first = http.post(`${BASE}/environments/*`, () =>
-      HttpResponse.json({ error, response: { statusCode: 503 } }, { status: 503 }), { once: true },
+    const first = http.post(
+      `${BASE}/environments/*`,
+      () =>
+        HttpResponse.json(
+          { error, response: { statusCode: 503 } },
+          { status: 503 },
+        ),
+      { once: true },
     );
     const trial = { state: 'Succeeded', checks: [], network: [] };
     expect((await runWith(200, trial, first)).passed).toBe(true);

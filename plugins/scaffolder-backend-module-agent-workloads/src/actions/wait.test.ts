@@ -6,7 +6,8 @@ import {
   BASE,
   portal,
   QUICK,
-  TOKEN_OF_PETRA } from '../__testUtils__';
+  TOKEN_OF_PETRA,
+} from '../__testUtils__';
 import { startMockServer } from '../__testUtils__/startMockServer';
 import { createWaitAction } from './wait';
 import { examples } from './wait.examples';
@@ -43,20 +44,23 @@ function backend(...looks: Look[]) {
           404: 'NotFoundError',
           503: 'ServiceUnavailableError',
         };
-        return HttpResponse.json({
+        return HttpResponse.json(
+          {
             error: { name: names[look], message: `It is ${look}` },
             response: { statusCode: look },
-          }, { status: look });
+          },
+          { status: look },
+        );
       }
       return HttpResponse.json({
-          cluster: 'embedded',
-          namespace: params.ns,
-          name: params.name,
-          gates: [],
-          gateHistory: [],
-          state: look.phase,
-          ...look,
-        });
+        cluster: 'embedded',
+        namespace: params.ns,
+        name: params.name,
+        gates: [],
+        gateHistory: [],
+        state: look.phase,
+        ...look,
+      });
     }),
   );
   return seen;

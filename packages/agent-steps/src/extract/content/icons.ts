@@ -109,10 +109,10 @@ function isIcon(element: ContentElement): boolean {
     );
   return Boolean(
     attributes['seen-picture'] ||
-      attributes['seen-dot'] ||
-      attributes.role === 'img' ||
-      (!children.some(isElement) &&
-        (tag === 'i' || ICON_CLASS.test(attributes.class ?? ''))),
+    attributes['seen-dot'] ||
+    attributes.role === 'img' ||
+    (!children.some(isElement) &&
+      (tag === 'i' || ICON_CLASS.test(attributes.class ?? ''))),
   );
 }
 

@@ -144,7 +144,7 @@ export class NodeTree {
 
   /** Whether the node belongs to the exit handler. */
   isInExitHandler(node: NodeStatus): boolean {
-    for (let at: NodeStatus | undefined = node; at; ) {
+    for (let at: NodeStatus | undefined = node; at;) {
       if (at.name === `${this.workflow}.onExit`) return true;
       if (at.name.startsWith(`${this.workflow}.onExit(`)) return true;
       at = at.boundaryID ? this.nodes[at.boundaryID] : undefined;

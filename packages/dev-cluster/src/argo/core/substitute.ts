@@ -12,7 +12,7 @@ export function tagsIn(text: string): string[] {
 export function substitute(text: string, scope: Scope): string {
   return text.replace(TAG, (whole, tag: string) => {
     const name = tag.trim();
-    return Object.hasOwn(scope, name) ? scope[name] ?? whole : whole;
+    return Object.hasOwn(scope, name) ? (scope[name] ?? whole) : whole;
   });
 }
 

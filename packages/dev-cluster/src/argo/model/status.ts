@@ -28,12 +28,7 @@ export type NodeType =
   | 'TaskGroup';
 
 export type WorkflowPhase =
-  | ''
-  | 'Pending'
-  | 'Running'
-  | 'Succeeded'
-  | 'Failed'
-  | 'Error';
+  '' | 'Pending' | 'Running' | 'Succeeded' | 'Failed' | 'Error';
 
 export interface NodeFlag {
   retried?: boolean;

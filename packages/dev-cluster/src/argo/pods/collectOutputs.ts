@@ -48,8 +48,7 @@ export function openArtifacts(
   const namespace = pod.metadata.namespace ?? 'default';
   const name = pod.metadata.labels?.[POD_KEYS.workflow] ?? '';
   const workflow = store.get(KINDS.Workflow, { namespace, name }) as
-    | Workflow
-    | undefined;
+    Workflow | undefined;
   if (!workflow) throw new Error(`workflow ${namespace}/${name} is gone`);
   const repository =
     workflow.status?.artifactRepositoryRef?.artifactRepository ?? {};

@@ -48,7 +48,7 @@ export function expand(
 ): string {
   return text.replace(
     /\$(\$?)\(([A-Za-z_][\w.-]*)\)/g,
-    (whole, escaped, name) => (escaped ? whole.slice(1) : env[name] ?? whole),
+    (whole, escaped, name) => (escaped ? whole.slice(1) : (env[name] ?? whole)),
   );
 }
 

@@ -62,13 +62,11 @@ function conflictsWith(
 }
 
 function refuse(found: readonly FieldConflict[]): never {
-  const causes = found.map(
-    ({ entry, path }): StatusCause => ({
-      reason: 'FieldManagerConflict',
-      message: `conflict with "${entry.manager}" using ${entry.apiVersion}`,
-      field: printPath(path),
-    }),
-  );
+  const causes = found.map(({ entry, path }): StatusCause => ({
+    reason: 'FieldManagerConflict',
+    message: `conflict with "${entry.manager}" using ${entry.apiVersion}`,
+    field: printPath(path),
+  }));
   const count = `${causes.length} conflict${causes.length === 1 ? '' : 's'}`;
   const texts = causes.map(({ message, field }) => `${message}: ${field}`);
   throw new ApiError(

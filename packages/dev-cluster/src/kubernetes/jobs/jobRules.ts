@@ -127,14 +127,12 @@ export function jobErrors(object: Json): FieldError[] {
     return (
       value !== undefined && !(Number.isInteger(value) && Number(value) >= 0)
     );
-  }).map(
-    (field): FieldError => ({
-      type: 'Invalid',
-      field: `spec.${field}`,
-      value: spec[field],
-      detail: 'must be a whole number, not below 0',
-    }),
-  );
+  }).map((field): FieldError => ({
+    type: 'Invalid',
+    field: `spec.${field}`,
+    value: spec[field],
+    detail: 'must be a whole number, not below 0',
+  }));
   return [...others, ...counts, ...podErrors(spec)];
 }
 

@@ -47,7 +47,7 @@ async function tailStart(file: FileHandle, lines: number): Promise<number> {
   buffer.forEach((byte, at) => {
     if (byte === NEWLINE && at + 1 < size) starts.push(at + 1);
   });
-  return lines === 0 ? size : starts.at(-lines) ?? 0;
+  return lines === 0 ? size : (starts.at(-lines) ?? 0);
 }
 
 async function openIfThere(path: string) {

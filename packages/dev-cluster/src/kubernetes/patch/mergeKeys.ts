@@ -31,7 +31,7 @@ export function mergeKeyOf(
   field: string,
   items: readonly unknown[],
 ): string | undefined {
-  const keys = field === 'ports' ? PORT_KEYS : MERGE_KEYS[field] ?? [];
+  const keys = field === 'ports' ? PORT_KEYS : (MERGE_KEYS[field] ?? []);
   const objects = items.filter(isJson);
   if (objects.length === 0) return keys[0];
   return keys.find(key => objects.every(item => item[key] !== undefined));

@@ -140,7 +140,7 @@ const BASE64 =
   /^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/;
 
 function eventErrors({ involvedObject, metadata }: Json): FieldError[] {
-  const about = isJson(involvedObject) ? involvedObject.namespace ?? '' : '';
+  const about = isJson(involvedObject) ? (involvedObject.namespace ?? '') : '';
   const own = isJson(metadata) ? metadata.namespace : undefined;
   // An Event about an object without namespace is in `default`.
   if (about === own || (about === '' && own === 'default')) return [];
@@ -176,14 +176,12 @@ const VALIDATE: Record<string, (object: Json) => FieldError[]> = {
         ([, text]) =>
           typeof text === 'string' && !BASE64.test(text.replace(/\s/g, '')),
       )
-      .map(
-        ([key]): FieldError => ({
-          type: 'Invalid',
-          field: `data[${key}]`,
-          value: '<secret contents redacted>',
-          detail: 'must be base64; write plain text to stringData',
-        }),
-      ),
+      .map(([key]): FieldError => ({
+        type: 'Invalid',
+        field: `data[${key}]`,
+        value: '<secret contents redacted>',
+        detail: 'must be base64; write plain text to stringData',
+      })),
   ],
   '/Event': eventErrors,
   'batch/Job': jobErrors,

@@ -108,13 +108,11 @@ function ownerErrors(metadata: Partial<ObjectMeta>): FieldError[] {
       .filter(
         field => typeof owner?.[field] !== 'string' || owner[field] === '',
       )
-      .map(
-        (field): FieldError => ({
-          type: 'Invalid',
-          field: `metadata.ownerReferences.${field}`,
-          detail: 'must be set',
-        }),
-      ),
+      .map((field): FieldError => ({
+        type: 'Invalid',
+        field: `metadata.ownerReferences.${field}`,
+        detail: 'must be set',
+      })),
   );
   const controllers = owners.filter(owner => owner?.controller);
   if (controllers.length < 2) return missing;
@@ -146,14 +144,12 @@ export function metadataErrors(
   return [
     ...nameErrors(kind, metadata.name ?? ''),
     ...keyErrors('metadata.labels', metadata.labels),
-    ...badValues.map(
-      (value): FieldError => ({
-        type: 'Invalid',
-        field: 'metadata.labels',
-        value,
-        detail: LABEL_RULE,
-      }),
-    ),
+    ...badValues.map((value): FieldError => ({
+      type: 'Invalid',
+      field: 'metadata.labels',
+      value,
+      detail: LABEL_RULE,
+    })),
     ...keyErrors(
       'metadata.annotations',
       Object.fromEntries(

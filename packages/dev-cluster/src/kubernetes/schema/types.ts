@@ -46,7 +46,7 @@ export function schemaOfField(
 export function listMapKey(schema: Schema, item: unknown): string {
   const keys = schema['x-kubernetes-list-map-keys'] ?? [];
   return JSON.stringify(
-    keys.map(key => (isJson(item) ? item[key] ?? null : null)),
+    keys.map(key => (isJson(item) ? (item[key] ?? null) : null)),
   );
 }
 

@@ -1,5 +1,8 @@
 export class ModelError extends Error {
-  constructor(readonly status: number, message: string) {
+  constructor(
+    readonly status: number,
+    message: string,
+  ) {
     super(message);
     this.name = 'ModelError';
   }

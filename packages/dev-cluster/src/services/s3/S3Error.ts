@@ -1,6 +1,10 @@
 /** An error with a code of S3. */
 export class S3Error extends Error {
-  constructor(readonly status: number, readonly code: string, message: string) {
+  constructor(
+    readonly status: number,
+    readonly code: string,
+    message: string,
+  ) {
     super(message);
     this.name = 'S3Error';
   }

@@ -16,7 +16,10 @@ class Play {
   starts: number[] = [];
   messages: (string | undefined)[] = [];
 
-  constructor(public workflow: Workflow, private readonly endings: Ending[]) {}
+  constructor(
+    public workflow: Workflow,
+    private readonly endings: Ending[],
+  ) {}
 
   static of(
     strategy: RetryStrategy,

@@ -94,8 +94,7 @@ export async function startHarness(
     });
   const get = (name: string) =>
     store.get(KINDS.Workflow, { namespace: NAMESPACE, name }) as
-      | Workflow
-      | undefined;
+      Workflow | undefined;
   const nodeOf = (workflow: string, displayName: string) =>
     Object.values(get(workflow)?.status?.nodes ?? {}).find(
       node => node.displayName === displayName,

@@ -58,8 +58,7 @@ const submit = (script: string) =>
 const conditions = () =>
   (
     harness.store.get(KINDS.Job, REF)?.status as
-      | { conditions?: { type: string }[] }
-      | undefined
+      { conditions?: { type: string }[] } | undefined
   )?.conditions?.map(({ type }) => type) ?? [];
 
 it('a Job whose cluster ends in the middle is run again, and nothing of the first run is left', async () => {

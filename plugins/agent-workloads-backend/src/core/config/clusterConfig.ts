@@ -63,13 +63,11 @@ const argoServerSchema = strict({
     ({ token, tokenFile }) => countDefined(token, tokenFile) < 2,
     'must have only one of token and tokenFile',
   )
-  .transform(
-    ({ token, tokenFile, ...server }): ArgoServerConfig => ({
-      ...server,
-      ...(token && { token: { value: token } }),
-      ...(tokenFile && { token: { file: tokenFile } }),
-    }),
-  );
+  .transform(({ token, tokenFile, ...server }): ArgoServerConfig => ({
+    ...server,
+    ...(token && { token: { value: token } }),
+    ...(tokenFile && { token: { file: tokenFile } }),
+  }));
 
 const provisionerSchema = strict({
   kubeconfig: file.optional(),

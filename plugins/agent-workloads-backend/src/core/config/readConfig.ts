@@ -40,8 +40,7 @@ const DAY_SECONDS = 24 * 60 * 60;
 
 /** A key, or the file that has it. */
 export type KeyConfig =
-  | { key: string }
-  | { keyFile: string; generate: boolean };
+  { key: string } | { keyFile: string; generate: boolean };
 
 const keySchema = <Key extends z.ZodType<string>>(key: Key) =>
   z
@@ -53,9 +52,8 @@ const keySchema = <Key extends z.ZodType<string>>(key: Key) =>
       section => section.key !== undefined || section.keyFile !== undefined,
       'must have key, or keyFile with the path of a key',
     )
-    .transform(
-      ({ key: value, keyFile = '', generate }): KeyConfig =>
-        value === undefined ? { keyFile, generate } : { key: value },
+    .transform(({ key: value, keyFile = '', generate }): KeyConfig =>
+      value === undefined ? { keyFile, generate } : { key: value },
     );
 
 const integrityKey = text.min(

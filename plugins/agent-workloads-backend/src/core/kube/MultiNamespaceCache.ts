@@ -20,9 +20,9 @@ export interface NamespaceDiscoveryState {
  * and `getNamespaceProblem`. So does a namespace whose team can remove the backend's access: a connected one, or one
  * that is being deleted.
  */
-export class MultiNamespaceCache<T extends { metadata: ObjectMeta }>
-  implements ObjectCache<T>
-{
+export class MultiNamespaceCache<
+  T extends { metadata: ObjectMeta },
+> implements ObjectCache<T> {
   readonly #discovery: NamespaceDiscoveryState | undefined;
   readonly #parts = new Map<
     string,

@@ -4,9 +4,9 @@ import type { AccessProblem, ObjectCache, ObjectRef } from './storedObjects';
 import { WatchLoop, type WatchLoopOptions } from './WatchLoop';
 
 /** Keeps a cache of one kind. After an interruption, it reports what changed meanwhile. */
-export class Reflector<T extends { metadata: ObjectMeta }>
-  implements ObjectCache<T>
-{
+export class Reflector<
+  T extends { metadata: ObjectMeta },
+> implements ObjectCache<T> {
   readonly #loop: WatchLoop<T>;
   readonly #listeners = new Set<ChangeListener<T>>();
   readonly #objects = new CachedObjects<T>((object, isDeleted) => {

@@ -27,7 +27,11 @@ export class StopLease {
   readonly #sealer: Sealer;
   readonly #read = shareReads(() => this.#fetch());
 
-  constructor(readonly store: ClusterStore, note: LeaseNote, sealer: Sealer) {
+  constructor(
+    readonly store: ClusterStore,
+    note: LeaseNote,
+    sealer: Sealer,
+  ) {
     this.#note = note;
     this.#sealer = sealer;
   }

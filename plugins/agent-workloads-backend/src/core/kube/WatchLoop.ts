@@ -204,7 +204,7 @@ export class WatchLoop<T extends { metadata: ObjectMeta }> {
 
 function getRetryDelay(error: unknown, errorCount: number): number {
   const retryAfter =
-    error instanceof KubeApiError ? error.retryAfterMs ?? 0 : 0;
+    error instanceof KubeApiError ? (error.retryAfterMs ?? 0) : 0;
   const backoff = BASE_DELAY_MS * 2 ** (errorCount - 1);
   return Math.max(retryAfter, Math.min(MAX_DELAY_MS, backoff));
 }

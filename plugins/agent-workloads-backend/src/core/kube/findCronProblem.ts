@@ -74,7 +74,7 @@ function findRefusal(
       const isCurrent =
         cache?.hasSynced(ref.namespace) &&
         !cache.getNamespaceProblem(ref.namespace);
-      return isCurrent ? cache?.get(ref) ?? 'missing' : 'unknown';
+      return isCurrent ? (cache?.get(ref) ?? 'missing') : 'unknown';
     },
   );
   if (missing)

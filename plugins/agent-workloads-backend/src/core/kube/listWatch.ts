@@ -8,8 +8,7 @@ import type { ListWatch, WatchEvent } from './WatchLoop';
 import { compactForCache } from './compactForCache';
 
 type WatchLine<T> =
-  | WatchEvent<T>
-  | { type: 'ERROR'; object: KubeStatus & { code?: number } };
+  WatchEvent<T> | { type: 'ERROR'; object: KubeStatus & { code?: number } };
 
 /** True if the cache should have this version of the object. */
 export type CacheFilter<T> = (object: T, isDeleted: boolean) => boolean;

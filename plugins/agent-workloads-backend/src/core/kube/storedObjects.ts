@@ -44,8 +44,9 @@ export interface CacheState {
 }
 
 /** An informer's cache of one kind. Callers share the objects: never change them. */
-export interface ObjectCache<T extends { metadata: ObjectMeta }>
-  extends CacheState {
+export interface ObjectCache<
+  T extends { metadata: ObjectMeta },
+> extends CacheState {
   get(ref: ObjectRef): T | undefined;
   list(namespace?: string): readonly T[];
   /** Calls the listener for each added, changed or deleted object. It must not throw or block. */

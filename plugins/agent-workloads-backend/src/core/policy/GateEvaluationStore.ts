@@ -115,8 +115,10 @@ export interface GateEvaluationRow {
 }
 
 /** A gate without its large record. */
-export interface GateOutline
-  extends Pick<GateEvaluation, 'workflowUid' | 'nodeId'> {
+export interface GateOutline extends Pick<
+  GateEvaluation,
+  'workflowUid' | 'nodeId'
+> {
   /** See `listGateTraits`. Empty in old rows. */
   traits: string[];
 }
@@ -499,7 +501,7 @@ function toRow(
     at: evaluation.at,
     approved_steps:
       outcome === 'Approved' && !evaluation.byPolicy
-        ? evaluation.pipelineDigest ?? null
+        ? (evaluation.pipelineDigest ?? null)
         : null,
     opened_at: evaluation.openedAt,
     outcome,

@@ -14,8 +14,10 @@ export interface ControlledCluster extends Pick<ReconcilerPorts, ClusterPort> {
 }
 
 /** Options and dependencies of the reconcilers of all clusters. */
-export interface ControllerManagerOptions
-  extends Omit<ReconcilerPorts, ClusterPort | 'artifacts' | 'pendingPods'> {
+export interface ControllerManagerOptions extends Omit<
+  ReconcilerPorts,
+  ClusterPort | 'artifacts' | 'pendingPods'
+> {
   clusters: readonly ControlledCluster[];
   /** If false, this replica takes the lease from any holder. */
   leaderElection: boolean;

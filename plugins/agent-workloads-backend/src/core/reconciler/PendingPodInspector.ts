@@ -138,7 +138,7 @@ export class PendingPodInspector {
         at: now,
         blockedStep: isAgentStep(pod.step)
           ? findAgentProblem(podEvents)
-          : findPendingCause(podEvents) ?? findLeftoverPod(run, pod),
+          : (findPendingCause(podEvents) ?? findLeftoverPod(run, pod)),
       });
     }
     for (const [key, { at }] of this.#inspections) {

@@ -38,8 +38,8 @@ export function buildAttemptRecord(
     observed.run?.nodesProblem === undefined ? observed.run : undefined;
   // Without its connection, a run seems to have no files. The evidence of its earlier gates must stay.
   const evidence = describeConnectionChange(observed)
-    ? previous ?? readableRun
-    : readableRun ?? previous;
+    ? (previous ?? readableRun)
+    : (readableRun ?? previous);
   const isGateless =
     !observed.kind.isLaunched &&
     (observed.connection?.showAllRuns === true ||
@@ -115,7 +115,7 @@ export function buildAttemptRecord(
       previous?.parameters,
     outputs: readableRun
       ? readableRun.readOutputs()
-      : previous?.outputs ?? observed.run?.readOutputs(),
+      : (previous?.outputs ?? observed.run?.readOutputs()),
     trace:
       evidence?.trace ??
       (observed.kind.usesConnection

@@ -10,8 +10,9 @@ import type { Service } from '../runtime/Service';
 import { NamespacedController } from './NamespacedController';
 import { parseQueueKey, toQueueKey } from './queueKeys';
 
-interface Options<T extends { metadata: ObjectMeta }>
-  extends ControllerOptions {
+interface Options<
+  T extends { metadata: ObjectMeta },
+> extends ControllerOptions {
   cache: ObjectCache<T>;
   /** Chooses the objects to reconcile. By default, all. */
   filter?(object: T): boolean;

@@ -122,7 +122,7 @@ async function listEarlierRecords(
     const key = { ...seals.scope, workloadUid: earlier.uid };
     const all = await ports.history.listAttempts(key);
     if (all.some(record => record.name !== name)) continue;
-    const count = earlier.uid === uid ? attempt - 1 : all[0]?.attempt ?? 1;
+    const count = earlier.uid === uid ? attempt - 1 : (all[0]?.attempt ?? 1);
     const found = all.filter(record => record.attempt <= count);
     records.push(...found);
     hasGaps ||=

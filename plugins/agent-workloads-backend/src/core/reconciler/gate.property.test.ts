@@ -249,7 +249,7 @@ async function atGate(scheduler: fc.Scheduler, terms: Terms) {
   /** Runs passes until one writes nothing. */
   const settle = async () => {
     replicas.forEach(replica => replica.lag(false));
-    for (let count = -1; count !== store.writes.length; ) {
+    for (let count = -1; count !== store.writes.length;) {
       count = store.writes.length;
       await scheduler.waitFor(pass(0));
     }

@@ -85,9 +85,9 @@ export function observeGates(
 export function isEndingEarly({ observed, run }: RunContext): boolean {
   return Boolean(
     run.ended ||
-      run.shutdown ||
-      observed.stop ||
-      observed.workload.metadata.deletionTimestamp,
+    run.shutdown ||
+    observed.stop ||
+    observed.workload.metadata.deletionTimestamp,
   );
 }
 

@@ -30,7 +30,7 @@ export async function withInheritedGates(
     // The Workflow's values may have been edited between the approval and the rebuild.
     parameters: record.isRebuilt
       ? undefined
-      : record.parameters ?? record.trace?.parameters?.items,
+      : (record.parameters ?? record.trace?.parameters?.items),
     seals: createWorkloadSeals(ports.sealer, ports.store.clusterUid, {
       metadata: { namespace, uid: record.workloadUid },
     }),

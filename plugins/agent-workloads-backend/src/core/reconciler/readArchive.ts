@@ -89,7 +89,7 @@ export async function readPauses(
       : await findPreviousAttempt(ports, workload, attempt);
   const pauses = trackPauses(
     record
-      ? record.pauses ?? {}
+      ? (record.pauses ?? {})
       : previous && { ended: previous.pauses?.ended },
     {
       readOnly: connection?.readOnly,

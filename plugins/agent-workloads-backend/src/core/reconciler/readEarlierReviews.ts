@@ -108,7 +108,7 @@ async function listReviewedAttempts(
     const found = (await ports.history.listAttempts(key)).filter(
       record => related !== own || record.attempt < attempt,
     );
-    const expected = related === own ? attempt - 1 : found[0]?.attempt ?? 1;
+    const expected = related === own ? attempt - 1 : (found[0]?.attempt ?? 1);
     if (
       found.filter(({ isRebuilt }) => !isRebuilt).length < expected &&
       (await mayHaveLostAttempts(ports, observed, related.since))

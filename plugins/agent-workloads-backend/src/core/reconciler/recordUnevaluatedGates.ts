@@ -75,7 +75,7 @@ export async function recordRebuiltGates(
     const { record } = gate;
     const outcome = isBypassOfAttempt(record, run ?? {})
       ? toBypass(gate, record)
-      : getResolution(gate) ?? toRejection(gate);
+      : (getResolution(gate) ?? toRejection(gate));
     if (!outcome || (await gateEvaluations.hasEnded(record))) continue;
     const input = buildInputWithoutEvidence(observed, record);
     await gateEvaluations.addRebuilt(

@@ -8,8 +8,10 @@ import { OBJECTION_DAYS } from '../domain/gate/objections';
 import { toKubeTimestamp } from '../domain/time';
 
 /** A gate, and the pipeline whose objections count there. */
-export interface ObjectionScope
-  extends Pick<WorkloadGate, 'workflowUid' | 'nodeId' | 'openedAt'> {
+export interface ObjectionScope extends Pick<
+  WorkloadGate,
+  'workflowUid' | 'nodeId' | 'openedAt'
+> {
   clusterUid: string;
   namespace: string;
   pipeline: string;

@@ -8,9 +8,7 @@ import type { RequestKey } from '../domain/run/requestKey';
 import { toStorable } from './history/storable';
 
 export type WebhookEvent =
-  | 'approval.decided'
-  | 'approval.stopped'
-  | 'approval.done';
+  'approval.decided' | 'approval.stopped' | 'approval.done';
 
 /** The delivery state of a request's webhook. */
 export interface WebhookDelivery {

@@ -69,17 +69,15 @@ export class SpotCheckStore {
           .limit(MAX_OPEN_CHECKS);
     const missed = open.find(row => !isWaiting(parseCheck(row).link));
     if (!isDrawn && !missed) return false;
-    const rows = checks.map(
-      (check): Row => ({
-        gate: toGateKey(scope),
-        pipeline: computePipelineKey(scope),
-        rule: check.rule,
-        requester,
-        state: 'open',
-        at: check.link.at,
-        record: JSON.stringify(check),
-      }),
-    );
+    const rows = checks.map((check): Row => ({
+      gate: toGateKey(scope),
+      pipeline: computePipelineKey(scope),
+      rule: check.rule,
+      requester,
+      state: 'open',
+      at: check.link.at,
+      record: JSON.stringify(check),
+    }));
     return this.#db.transaction(async transaction => {
       // Only one of several new gates replaces a check.
       const isTaken =

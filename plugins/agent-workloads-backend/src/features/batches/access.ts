@@ -83,8 +83,8 @@ export async function readVisibleBatch(
     const findRefusal = (action: 'run' | 'stop') =>
       action === 'stop'
         ? caller.stop.findRefusal(resource, 'stop these runs')
-        : caller.rerun.findRefusal(resource, 'repeat these runs') ??
-          launchRefusal;
+        : (caller.rerun.findRefusal(resource, 'repeat these runs') ??
+          launchRefusal);
     return isCreator || isReadable ? { ...status, may, findRefusal } : [];
   });
   if (targets.length === 0) throw notFound();

@@ -44,7 +44,7 @@ export function getRunState(
     const isDecided =
       standing === 'Suspended' &&
       run.openGates.every(({ trusted }) => trusted?.resolution);
-    const state = isDecided ? 'Running' : STATES[standing] ?? 'Running';
+    const state = isDecided ? 'Running' : (STATES[standing] ?? 'Running');
     return isUnfinished(state) && run.stopping && attempt <= stoppedAttempt
       ? { state: 'Stopped', attempt, message: 'The run is being stopped' }
       : { state, attempt, message };

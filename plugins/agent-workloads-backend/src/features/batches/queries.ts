@@ -105,7 +105,7 @@ export async function getBatch(
           check.message,
           shownError,
         ]),
-        url: unapproved ? undefined : target.url ?? pullRequest?.url,
+        url: unapproved ? undefined : (target.url ?? pullRequest?.url),
         ...(unapproved && note && { hasUnapprovedDiff: true }),
         pullRequest,
         continuedIn: status.target.continuedIn,

@@ -293,7 +293,7 @@ export class AuthorizedStops {
       ...[
         ...store.templates.list(namespace),
         ...(pipeline
-          ? getClusterTemplates(store, namespace)?.list() ?? []
+          ? (getClusterTemplates(store, namespace)?.list() ?? [])
           : []),
       ].map(({ metadata }) => metadata.name),
       ...workloads.map(

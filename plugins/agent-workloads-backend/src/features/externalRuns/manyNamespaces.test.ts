@@ -75,9 +75,8 @@ async function setUp() {
         store.connect({ ...PATTERN, pattern: 'jobs-*', namespace, ...changes });
       await waitFor(
         async () =>
-          (
-            await db('run_watermarks').whereIn('namespace', namespaces)
-          ).length === namespaces.length,
+          (await db('run_watermarks').whereIn('namespace', namespaces))
+            .length === namespaces.length,
       );
     },
     /** Adds a run that has just ended, or some minutes ago. */

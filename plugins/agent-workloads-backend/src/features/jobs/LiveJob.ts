@@ -87,8 +87,8 @@ export function toScheduleJob(
     resource.owner ?? findScheduleOwner(store, { namespace, pipeline });
   // In an environment, the schedule's own owner is usually the requester who has left.
   const recipient = needsTakeover(schedule)
-    ? findScheduleOwner(store, { namespace, pipeline }) ?? owner
-    : resource.requester ?? owner;
+    ? (findScheduleOwner(store, { namespace, pipeline }) ?? owner)
+    : (resource.requester ?? owner);
   const { objective } = summarizeWorkloadTemplate(schedule);
   const kinds = ['workloads', 'workflows', 'schedules'] as const;
   return {

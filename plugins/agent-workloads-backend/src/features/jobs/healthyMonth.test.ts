@@ -197,7 +197,7 @@ function playMonth(plan: Plan, durations: number[], times: Set<number>) {
       observed: timing && observeTiming(timing, record, now),
       notified: notice
         ? toNotified(checked, now)
-        : findSilentChange(checked) ?? record.notified,
+        : (findSilentChange(checked) ?? record.notified),
     };
   }
   return { runs, alarms };

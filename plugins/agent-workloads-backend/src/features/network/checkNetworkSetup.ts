@@ -36,8 +36,9 @@ export async function checkNetworkSetup(
   try {
     const environment = await readEnvironmentNetwork(store, namespace);
     const trial = await services.trials.get(environment.namespaceUid);
-    const failures = (trial?.checks ?? []).flatMap(({ healthy, reason = '' }) =>
-      healthy ? [] : warning('The last trial run failed', reason),
+    const failures = (trial?.checks ?? []).flatMap(
+      ({ healthy, reason = '' }) =>
+        healthy ? [] : warning('The last trial run failed', reason),
     );
     return getSharedValues(services, store.name).testIsolation === false
       ? failures

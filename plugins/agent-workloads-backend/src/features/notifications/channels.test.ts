@@ -19,13 +19,14 @@ import { startNotifications } from './__testUtils__/startNotifications';
 /** Backstage's module always calls slack.com. */
 function redirectSlack(address: string) {
   const { apiCall } = WebClient.prototype;
-  jest
-    .spyOn(WebClient.prototype, 'apiCall')
-    .mockImplementation(function call(this: WebClient, ...request) {
-      Object.assign(this, { slackApiUrl: address });
-      Reflect.get(this, 'axios').defaults.baseURL = address;
-      return apiCall.apply(this, request);
-    });
+  jest.spyOn(WebClient.prototype, 'apiCall').mockImplementation(function call(
+    this: WebClient,
+    ...request
+  ) {
+    Object.assign(this, { slackApiUrl: address });
+    Reflect.get(this, 'axios').defaults.baseURL = address;
+    return apiCall.apply(this, request);
+  });
 }
 
 const listen = async (server: Server) => {

@@ -16,6 +16,8 @@ export function describePreviousAttempt({
   wasSentBack,
 }: PreviousAttempt): string {
   if (!state) return `The outcome of attempt ${attempt} is unknown`;
-  const ending = wasSentBack ? 'was sent back' : ENDINGS[state] ?? 'completed';
+  const ending = wasSentBack
+    ? 'was sent back'
+    : (ENDINGS[state] ?? 'completed');
   return `Attempt ${attempt} ${ending}`;
 }

@@ -67,7 +67,8 @@ export interface Decisions {
 
 /** What a new rule would have done. */
 export interface RuleEffect
-  extends Pick<
+  extends
+    Pick<
       RuleOffer,
       'approved' | 'rejected' | 'fromList' | 'people' | 'overDailyLimit'
     >,

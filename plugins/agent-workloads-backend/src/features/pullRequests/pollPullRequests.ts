@@ -100,7 +100,7 @@ async function poll(
   await budget.refund(host, unused);
   if (pause)
     await budget.pause(
-      pause.isRateLimit ? installation ?? host : host,
+      pause.isRateLimit ? (installation ?? host) : host,
       pause.until,
     );
   const isRefreshed = subjects.checks || !needsChecks(pull);

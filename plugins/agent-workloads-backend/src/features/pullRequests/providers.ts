@@ -123,15 +123,13 @@ export const github: Provider = {
 export const gitea: Provider = {
   pullRequest: number => ({
     path: `/pulls/${number}`,
-    schema: pullSchema.transform(
-      (pull): Observation => ({
-        ...readPull(pull),
-        // For Gitea, neither a draft is mergeable, nor one that it is still testing for conflicts.
-        ...(pull.draft
-          ? { conflictsSkipped: 'draft' }
-          : { hasConflicts: pull.mergeable ? false : 'maybe' }),
-      }),
-    ),
+    schema: pullSchema.transform((pull): Observation => ({
+      ...readPull(pull),
+      // For Gitea, neither a draft is mergeable, nor one that it is still testing for conflicts.
+      ...(pull.draft
+        ? { conflictsSkipped: 'draft' }
+        : { hasConflicts: pull.mergeable ? false : 'maybe' }),
+    })),
   }),
   checks: head => [commitStatus(head)],
 };

@@ -73,7 +73,7 @@ export async function readPullRequest(
     if (typeof result === 'string')
       checks.problem ??= `Can't read its checks. ${result}`;
     checks.results.push(
-      typeof result === 'string' ? cached ?? { value: false } : result,
+      typeof result === 'string' ? (cached ?? { value: false }) : result,
     );
   }
   return { ...usage, pull: { ...pull, checks } };

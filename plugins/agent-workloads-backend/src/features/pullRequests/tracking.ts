@@ -111,7 +111,7 @@ export function withObservation(
     hasConflicts:
       hasConflicts === 'maybe'
         ? before?.observed?.value.hasConflicts === 'maybe'
-        : hasConflicts ?? before?.hasConflicts,
+        : (hasConflicts ?? before?.hasConflicts),
     checks: hasFailedChecks === undefined ? before?.checks : undefined,
   };
 }

@@ -73,7 +73,7 @@ describe.each(databases.eachSupportedId())('Webhooks on %p', database => {
         workload: { uid: 'u' },
         isEnded: world.approval.actions?.length === 0,
         ...world.approval,
-      } as Approval);
+      }) as Approval;
     /** Each pass is one of a portal that has just started. */
     const pass = () =>
       new WebhookDispatcher(services, read).reconcile(

@@ -281,7 +281,7 @@ function listDenialReasons(
 ): string[] {
   const { verdict, reasons = [], deniedEdit } = gate?.policy ?? {};
   const ofActions = (dossier?.actions ?? []).flatMap(action =>
-    action.verdict === 'deny' ? action.reason ?? [] : [],
+    action.verdict === 'deny' ? (action.reason ?? []) : [],
   );
   const messages = (verdict === 'deny' ? reasons : ofActions).map(
     ({ message }) => message,

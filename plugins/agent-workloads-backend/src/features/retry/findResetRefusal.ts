@@ -35,7 +35,7 @@ export function findResetRefusal(
         failed: stuck,
         alwaysRuns: false,
       }
-    : findFailureHandler(workflow, nodes, reset.failed) ?? {};
+    : (findFailureHandler(workflow, nodes, reset.failed) ?? {});
   if (handler && failed && !alwaysRuns)
     return `The step ${name(handler)} ran after ${name(
       failed,

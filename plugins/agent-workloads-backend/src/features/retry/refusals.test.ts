@@ -310,7 +310,7 @@ describe('an edit of the templates', () => {
       ({
         metadata: { name, generation: 2 },
         spec: structuredClone(spec),
-      } as WorkflowTemplate);
+      }) as WorkflowTemplate;
     const podMetadata = { labels: { team: 'orders' } };
     const job = toTemplate('job', status.storedWorkflowTemplateSpec);
     const library = toTemplate('library', { podMetadata, templates: [SYNC] });

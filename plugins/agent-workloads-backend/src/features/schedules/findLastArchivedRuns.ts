@@ -10,17 +10,15 @@ export async function findLastArchivedRuns(
   schedules: readonly LiveSchedule[],
   readable: AllowedWorkloads,
 ): Promise<Map<string, RunResult>> {
-  const filters = schedules.map(
-    ({ resource }): HistoryFilter => ({
-      allOf: [
-        { column: 'cluster', values: [resource.cluster] },
-        { column: 'namespace', values: [resource.namespace] },
-        { schedule: resource.name },
-        { column: 'state', values: ['Completed', 'Failed', 'Rejected'] },
-        readable.getFilter(resource) ?? { allOf: [] },
-      ],
-    }),
-  );
+  const filters = schedules.map(({ resource }): HistoryFilter => ({
+    allOf: [
+      { column: 'cluster', values: [resource.cluster] },
+      { column: 'namespace', values: [resource.namespace] },
+      { schedule: resource.name },
+      { column: 'state', values: ['Completed', 'Failed', 'Rejected'] },
+      readable.getFilter(resource) ?? { allOf: [] },
+    ],
+  }));
   const runs = await history.listLastResults(filters, 1, 'name');
   return new Map(
     runs.map(run => [

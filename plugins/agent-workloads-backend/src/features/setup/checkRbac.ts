@@ -122,13 +122,11 @@ export async function checkRbac(options: {
     const hasNone = missing.length === rights.length && rights.length > 1;
     if (missing.every(isOptional))
       problems.push(
-        ...missing.map(
-          ({ resource }): SetupProblem => ({
-            what: `${user} can't list ${resource} ${where}, so ${OPTIONAL_RESOURCES[resource]}.`,
-            cure: [`${kubectl} apply --server-side -k install`],
-            isOptional: true,
-          }),
-        ),
+        ...missing.map(({ resource }): SetupProblem => ({
+          what: `${user} can't list ${resource} ${where}, so ${OPTIONAL_RESOURCES[resource]}.`,
+          cure: [`${kubectl} apply --server-side -k install`],
+          isOptional: true,
+        })),
       );
     else
       problems.push({

@@ -214,7 +214,7 @@ async function checkGates(
         ]
       : []),
     ...(await checkPlatformDifferences(services.policyUpgrade)),
-    approvers.length === 0 ? noApprovers : finding ?? { what, healthy: true },
+    approvers.length === 0 ? noApprovers : (finding ?? { what, healthy: true }),
     ...checkApprovalFloor(settings.approvalFloor),
     ...checkOAuthClaim(services.approvalsConfig),
     checkSigning(services.config.signing !== undefined),

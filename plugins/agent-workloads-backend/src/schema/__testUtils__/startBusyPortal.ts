@@ -259,7 +259,7 @@ async function putPastGates({ backend, store }: Portal): Promise<void> {
 
 /** Runs Argo and the controllers until they write nothing more. */
 export async function settle({ backend, store, bucket, clock }: Portal) {
-  for (let quiet = 0; quiet < 5; ) {
+  for (let quiet = 0; quiet < 5;) {
     const before = store.writes.length;
     for (const workflow of store.workflows.list()) {
       const { uid, ownerReferences: [owner] = [] } = workflow.metadata;

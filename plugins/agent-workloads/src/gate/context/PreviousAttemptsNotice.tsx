@@ -15,7 +15,7 @@ export const PreviousAttemptsNotice = ({ review }: { review: GateReview }) => {
   const t = useText();
   // Users who may not see the values still learn the result.
   const attempts: PreviousAttempt[] = dossier.data
-    ? dossier.data.previousAttempts ?? []
+    ? (dossier.data.previousAttempts ?? [])
     : workload.attempts
         .filter(({ attempt }) => dossier.error && attempt === gate.attempt - 1)
         .map(each => ({ ...each, state: each.standing ?? each.state }));

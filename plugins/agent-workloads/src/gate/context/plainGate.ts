@@ -37,11 +37,7 @@ export function getRejectionUnderStop({
   next,
   continuesAt,
 }: Partial<SuspendDetails> = {}):
-  | 'unknown'
-  | 'stops'
-  | 'failsStep'
-  | 'waits'
-  | 'stopsInstead' {
+  'unknown' | 'stops' | 'failsStep' | 'waits' | 'stopsInstead' {
   if (!next) return 'unknown';
   if (next.rejectStopsRun) return 'stops';
   if (next.afterReject.length === 0) return 'failsStep';

@@ -153,12 +153,14 @@ describe('the draft of a decision', () => {
 
   it('lasts until the page closes if the browser keeps nothing', async () => {
     const { setItem } = Storage.prototype;
-    jest
-      .spyOn(Storage.prototype, 'setItem')
-      .mockImplementation(function keep(this: Storage, name, text) {
-        if (name.startsWith('agent-workloads')) throw new Error('It is full');
-        setItem.call(this, name, text);
-      });
+    jest.spyOn(Storage.prototype, 'setItem').mockImplementation(function keep(
+      this: Storage,
+      name,
+      text,
+    ) {
+      if (name.startsWith('agent-workloads')) throw new Error('It is full');
+      setItem.call(this, name, text);
+    });
     const first = await open();
     await exclude('Refund Sam');
     first.unmount();

@@ -174,7 +174,7 @@ function parseAnswer(draft: Draft, question: AgentQuestion) {
     // no locale-aware parsing.
     return question.enum?.includes(text) || isSuggested(question, text)
       ? Number(text)
-      : parseNumberInput(text) ?? text;
+      : (parseNumberInput(text) ?? text);
   return question.type === 'boolean' ? text === 'true' : text;
 }
 

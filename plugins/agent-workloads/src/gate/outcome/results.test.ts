@@ -42,7 +42,7 @@ it('says what was only recorded, and who left something out', () => {
       at: '',
       decision: 'approve',
       selection: { excluded },
-    } as const);
+    }) as const;
   const gates = [
     {
       gate: {

@@ -81,13 +81,11 @@ export function getActionOutcomes(
   };
   const unreported = [...approved.values()]
     .filter(({ id }) => !last.has(id))
-    .map(
-      (action): Outcome => ({
-        ...action,
-        state: action.result?.state ?? getUnreportedState(action),
-        ...(action.result?.message && { message: action.result.message }),
-      }),
-    );
+    .map((action): Outcome => ({
+      ...action,
+      state: action.result?.state ?? getUnreportedState(action),
+      ...(action.result?.message && { message: action.result.message }),
+    }));
   // A later gate can approve what an earlier one left out.
   const leftOut = new Map(
     gates

@@ -313,7 +313,7 @@ it('says that an earlier gate has already run an action', async () => {
 
 it('shows the comment of every approver', async () => {
   const approval = (by: string, comment: string) =>
-    ({ id: comment, by, decision: 'approve', at, comment } as const);
+    ({ id: comment, by, decision: 'approve', at, comment }) as const;
   await renderGate([refund('a')], {
     ...CLOSED,
     state: 'Approved',

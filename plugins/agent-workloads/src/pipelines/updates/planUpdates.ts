@@ -143,14 +143,12 @@ export function listPlannedChanges(
   for (const update of updates.filter(({ state }) => state === 'ready')) {
     const answered = listQuestions(update)
       .filter(question => answers[toQuestionKey(question)] === 'platform')
-      .map(
-        ({ name, value, platformValue }): OutdatedReason => ({
-          type: 'value',
-          name,
-          before: value,
-          after: platformValue,
-        }),
-      );
+      .map(({ name, value, platformValue }): OutdatedReason => ({
+        type: 'value',
+        name,
+        before: value,
+        after: platformValue,
+      }));
     const asked = listQuestions(update).map(({ name }) => name);
     const recorded = (update.form?.outdated ?? []).filter(
       ({ type, name = '' }) => type !== 'value' || !asked.includes(name),

@@ -10,7 +10,7 @@ export async function waitForTask(
   clients: UpdateClients,
   taskId: string,
 ): Promise<TaskEnd & { status: string }> {
-  for (let failures = 0; ; ) {
+  for (let failures = 0; ;) {
     await new Promise(resolve => setTimeout(resolve, POLL_MS));
     try {
       const { status } = await clients.scaffolder.getTask(taskId);

@@ -249,7 +249,7 @@ export const LogPanel = (
           maxHeight={`max(${MIN_HEIGHT}, ${freeHeight})`}
           wrap={wrap}
           search={search}
-          line={search ? line ?? openAt : openAt}
+          line={search ? (line ?? openAt) : openAt}
           linked={isNumbered ? linked : undefined}
           lineUrl={isNumbered ? props.lineUrl : undefined}
           follow={atEnd && line === undefined}

@@ -92,7 +92,7 @@ export function StepLog(
       choices={choices}
       failure={
         ['Failed', 'Error'].includes(shown.phase)
-          ? shown.message ?? ''
+          ? (shown.message ?? '')
           : undefined
       }
       {...search}

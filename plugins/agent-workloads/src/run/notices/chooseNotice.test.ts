@@ -8,7 +8,7 @@ const aCondition = (type: string, reason: string, message: string) =>
     reason,
     message,
     status: 'True',
-  } as WorkloadDetail['conditions'][0]);
+  }) as WorkloadDetail['conditions'][0];
 const TAMPERED = aCondition('GateTampered', 'SealBroken', 'forged');
 const DIFFERS = aCondition('ResultDiffers', 'ResultDiffers', 'ran twice');
 const LATER = aCondition('ResultDiffers', 'StepFailed', 'rollback failed');

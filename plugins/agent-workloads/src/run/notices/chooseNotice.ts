@@ -102,7 +102,7 @@ function chooseFailure(
   if (state === 'Failed')
     return showsFailure && isOnlyAboutSteps(run)
       ? undefined
-      : toMessage('error', message) ?? { kind: 'failed' };
+      : (toMessage('error', message) ?? { kind: 'failed' });
   if (state === 'Stopped') return toMessage('info', message);
   // Such as a rollback that failed after a rejection.
   const later = findLaterFailure(run)?.message;

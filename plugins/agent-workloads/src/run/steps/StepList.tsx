@@ -138,7 +138,7 @@ function FoldedSteps(props: Props & { box: StepBox }) {
   const hasChosen = box.steps.some(({ id }) => id === chosen);
   const [choice, setChoice] = useState<{ isOpen: boolean; chosen?: string }>();
   const isOpen =
-    hasChosen && choice?.chosen !== chosen ? true : choice?.isOpen ?? false;
+    hasChosen && choice?.chosen !== chosen ? true : (choice?.isOpen ?? false);
   const steps = sortByUrgency(box.steps, gates);
   const [first] = steps;
   const counts = countStates(steps, gates);

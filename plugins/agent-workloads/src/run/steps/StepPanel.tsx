@@ -80,9 +80,9 @@ export const StepPanel = (props: {
       <BlockedText blocked={step.blocked} />
     ) : (
       // While a step waits for its next try, Argo only says for how long.
-      formatRetry(t, step) ??
+      (formatRetry(t, step) ??
       answers ??
-      (!wasStopped && step.message?.replace(SEAL, ''))
+      (!wasStopped && step.message?.replace(SEAL, '')))
     ),
     formatWait(t, step, exact),
     failure?.loop &&

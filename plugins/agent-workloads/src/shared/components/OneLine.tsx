@@ -14,7 +14,7 @@ export const OneLine = ({ style, ...rest }: HTMLAttributes<HTMLDivElement>) => (
     style={{ ...STYLE, ...style }}
     onMouseEnter={({ currentTarget: line }) => {
       const isCut = line.scrollWidth > line.clientWidth;
-      line.title = isCut ? line.textContent ?? '' : '';
+      line.title = isCut ? (line.textContent ?? '') : '';
     }}
   />
 );

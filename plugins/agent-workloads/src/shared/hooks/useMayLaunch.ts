@@ -20,5 +20,5 @@ export function useMayLaunch(ref?: EnvironmentRef): boolean {
     { connected: true, mayLaunch: true, limit: 1 },
     { enabled },
   ).data?.items;
-  return enabled ? pipelines?.length !== 0 : here?.mayLaunch ?? true;
+  return enabled ? pipelines?.length !== 0 : (here?.mayLaunch ?? true);
 }

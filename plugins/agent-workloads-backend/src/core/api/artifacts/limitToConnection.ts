@@ -25,24 +25,22 @@ export function limitToConnection(
     isInFolder(artifact, prefix);
   const withdrawn = files.artifacts
     .filter(artifact => !isAllowed(artifact))
-    .map(
-      (stored): UnreadArtifact => ({
-        nodeId: stored.nodeId,
-        step: stored.step,
-        artifact: stored.artifact,
-        reason: 'elsewhere',
-        problem: `It is stored at ${formatLocation({
-          store: stored.inCloudStorage ? 'gcs' : 's3',
-          bucket: files.bucket,
-          key: stored.key,
-        })}, which ${
-          connection
-            ? "the connection's artifacts setting no longer includes"
-            : "Backstage doesn't read, because the namespace is no longer connected"
-        }.`,
-        ...(isLogArtifact(stored) && { isLog: true }),
-      }),
-    );
+    .map((stored): UnreadArtifact => ({
+      nodeId: stored.nodeId,
+      step: stored.step,
+      artifact: stored.artifact,
+      reason: 'elsewhere',
+      problem: `It is stored at ${formatLocation({
+        store: stored.inCloudStorage ? 'gcs' : 's3',
+        bucket: files.bucket,
+        key: stored.key,
+      })}, which ${
+        connection
+          ? "the connection's artifacts setting no longer includes"
+          : "Backstage doesn't read, because the namespace is no longer connected"
+      }.`,
+      ...(isLogArtifact(stored) && { isLog: true }),
+    }));
   return {
     ...attempt,
     files: {

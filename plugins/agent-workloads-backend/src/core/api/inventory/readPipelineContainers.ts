@@ -59,7 +59,7 @@ export async function readPipelineContainers(
   const { items, hasMore } = listPipelineContainers(
     pipeline,
     lookup,
-    connection ? undefined : findEnvironment(store, namespace)?.data ?? {},
+    connection ? undefined : (findEnvironment(store, namespace)?.data ?? {}),
   );
   const mask = createTextMask(await context.getSecrets(ref));
   const format = (text: string) => truncate(mask(text), MAX_TEXT_LENGTH);

@@ -54,7 +54,7 @@ export class LogMask extends Transform {
     const lines = this.#held + this.#takeLine() + text.slice(first, last);
     this.#bufferPartialLine(text.slice(last));
     this.#isAtStart &&= mayBeRestOfKey(lines);
-    const ready = this.#isAtStart ? 0 : findOpenKey(lines) ?? lines.length;
+    const ready = this.#isAtStart ? 0 : (findOpenKey(lines) ?? lines.length);
     this.#held = lines.slice(ready);
     done(null, Buffer.from(this.#mask(lines.slice(0, ready)), 'latin1'));
   }

@@ -48,8 +48,7 @@ export interface AllowedNamespaces {
 
 /** The same, with the reasons for a refusal. */
 export interface NamespaceDecision
-  extends AllowedNamespaces,
-    Allowed<NamespaceScope> {
+  extends AllowedNamespaces, Allowed<NamespaceScope> {
   roles: Roles;
   /** Who has the permission where the caller doesn't. */
   describeHolders(scope: NamespaceScope): string;

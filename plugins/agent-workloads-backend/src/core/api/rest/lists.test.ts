@@ -265,7 +265,7 @@ describe('GET /workloads', () => {
     put('theirs', 'group:default/b', 'x');
     put('nobodys', undefined, 'y');
     const found: string[] = [];
-    for (let cursor = ''; found.length < 3; ) {
+    for (let cursor = ''; found.length < 3;) {
       const { body } = await get(`/workloads?limit=1&sort=${sort}${cursor}`);
       found.push(...names(body));
       cursor = `&cursor=${encodeURIComponent(body.nextCursor)}`;

@@ -83,7 +83,6 @@ const REPORT = `# Prices of two outdoor shops
 ![Not ours](https://example.com/tracker.png)
 `;
 
-
 const rego = new RegoEngine({ timeoutMs: 30_000 });
 afterAll(() => rego.stop());
 

@@ -188,7 +188,7 @@ async function start() {
       );
     },
     async settle() {
-      for (let quiet = 0; ; ) {
+      for (let quiet = 0; ;) {
         const before = store.writes.length;
         advanceArgo();
         const result = await reconcile(

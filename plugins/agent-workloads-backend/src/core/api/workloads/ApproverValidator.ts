@@ -105,7 +105,7 @@ export function checkApproverTerms(terms: Terms, users: Users): ApproverCheck {
     problems.push(`A member of ${ref} must approve, but none is eligible`),
   );
   const eligibleCount = [...people].filter(isEligible).length;
-  const needed = gone.length > 0 ? 2 : terms.requiredApprovals ?? 1;
+  const needed = gone.length > 0 ? 2 : (terms.requiredApprovals ?? 1);
   if (people.size > 0 && eligibleCount === 0)
     problems.push(describeExcluded([...people], requester));
   else if (people.size > 0 && eligibleCount < needed)

@@ -3,7 +3,7 @@ import { WorkloadIndex } from './WorkloadIndex';
 import type { WorkloadSnapshot } from './WorkloadSnapshot';
 
 it('looks at each of many changes once before somebody reads the list', async () => {
-  const find = jest.fn(() => ({} as WorkloadSnapshot));
+  const find = jest.fn(() => ({}) as WorkloadSnapshot);
   const list = new WorkloadIndex(new Map(), find);
   const change = async (name: string) => {
     list.invalidate({ cluster: 'embedded', namespace: 'demo', name });

@@ -83,7 +83,7 @@ export function buildArchiveSearch(
   values: AllowedWorkloads | undefined,
 ): HistorySearch {
   const withValues = values
-    ? values.getFilter() ?? { allOf: [] }
+    ? (values.getFilter() ?? { allOf: [] })
     : { anyOf: [] };
   return { ...parseSearch(text), withValues };
 }

@@ -54,7 +54,7 @@ function createTermFilter(
       Boolean(
         ((workflow && readSearchTitle(workflow)?.includes(needle)) ||
           hasValue(snapshot)) &&
-          caller.values?.includes(resource),
+        caller.values?.includes(resource),
       )
     );
   };

@@ -46,8 +46,8 @@ export function listRowValues(
       try {
         const record = row.workflow
           ? undefined
-          : records[index] ??
-            (await history.get({ clusterUid, workloadUid: uid, attempt }));
+          : (records[index] ??
+            (await history.get({ clusterUid, workloadUid: uid, attempt })));
         const ruleParameters = listRuleParameters(
           row.status.gates ?? [],
           findKnownConnection(clusters, resource),
@@ -76,7 +76,7 @@ function showValues(
   );
   const recorded = workflow
     ? listRunParameters(workflow)
-    : record?.parameters ?? record?.trace?.parameters?.items;
+    : (record?.parameters ?? record?.trace?.parameters?.items);
   const parameters: readonly RunParameter[] = recorded ?? chosen;
   const mask = createRunMask(
     secrets,

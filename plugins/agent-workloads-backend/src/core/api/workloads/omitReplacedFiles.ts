@@ -13,16 +13,14 @@ export function omitReplacedFiles({
     Object.hasOwn(replacedSteps, nodeId);
   const named = artifacts
     .filter(stored => isReplaced(stored) && !isLogArtifact(stored))
-    .map(
-      ({ nodeId, step, artifact }): UnreadArtifact => ({
-        nodeId,
-        step,
-        artifact,
-        reason: 'elsewhere',
-        problem:
-          'The step was retried, and its next try writes to the same place.',
-      }),
-    );
+    .map(({ nodeId, step, artifact }): UnreadArtifact => ({
+      nodeId,
+      step,
+      artifact,
+      reason: 'elsewhere',
+      problem:
+        'The step was retried, and its next try writes to the same place.',
+    }));
   return {
     artifacts: artifacts.filter(stored => !isReplaced(stored)),
     trace: { ...trace, unreadArtifacts: [...trace.unreadArtifacts, ...named] },

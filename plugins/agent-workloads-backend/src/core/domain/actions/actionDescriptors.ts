@@ -34,8 +34,7 @@ export interface ActionDescriptor {
 
 /** The descriptors of a proposal's actions, keyed by `getDescriptorKey`, or why nobody can approve it. */
 export type ActionDescriptorsResult =
-  | { uses: ActionDescriptors; warnings?: string[] }
-  | { problem: string };
+  { uses: ActionDescriptors; warnings?: string[] } | { problem: string };
 export type ActionDescriptors = Readonly<Record<string, ActionDescriptor>>;
 
 export function hasBackendActions(proposal: Proposal | undefined): boolean {

@@ -26,8 +26,7 @@ const COMPOSITE_KEYWORDS = ['allOf', 'anyOf', 'oneOf', 'dependencies'];
 
 /** Why an action can't run or, for a template, the values that it receives. */
 export type CheckedInput =
-  | { problem: string }
-  | { values?: Schema; warnings: string[] };
+  { problem: string } | { values?: Schema; warnings: string[] };
 
 /** Checks the parameters of an action as Backstage will, and fills in the defaults of a template's form. */
 export function checkInput(

@@ -118,7 +118,7 @@ function extractExpressions(value: unknown): string[] {
   let code = '';
   // Braces are counted, because an object literal can contain `}}`.
   let depth = 0;
-  for (let index = 0; index < value.length; ) {
+  for (let index = 0; index < value.length;) {
     const pattern = depth === 0 ? EXPRESSION_START : TOKEN;
     pattern.lastIndex = index;
     const found = pattern.exec(value);

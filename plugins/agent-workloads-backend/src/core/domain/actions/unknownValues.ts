@@ -50,7 +50,7 @@ export function findUnknownValues(
   if (!isRecord(value))
     return Object.values(value).flatMap((item, index) => {
       const parts = select(({ items, additionalItems }) =>
-        Array.isArray(items) ? items[index] ?? additionalItems : items,
+        Array.isArray(items) ? (items[index] ?? additionalItems) : items,
       );
       return findUnknownValues(item, parts, resolve, `${path}[${index}]`);
     });

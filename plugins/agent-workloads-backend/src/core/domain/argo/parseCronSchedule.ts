@@ -8,8 +8,7 @@ import { parseDurationSeconds } from './nodes/duration';
 
 /** A schedule that Argo accepts. Without a `timeZone`, Argo uses that of its controller. */
 export type CronSchedule =
-  | (CronTimes & { isAroundTheClock?: boolean })
-  | { intervalSeconds: number };
+  (CronTimes & { isAroundTheClock?: boolean }) | { intervalSeconds: number };
 
 type ParseResult = CronSchedule | { refusal: string } | 'never' | 'unknown';
 

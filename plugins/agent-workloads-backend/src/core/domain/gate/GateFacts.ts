@@ -6,7 +6,8 @@ import type { ObjectedActions } from './objections';
 
 /** A gate with what its run says. */
 export interface JudgedGate
-  extends PipelineId,
+  extends
+    PipelineId,
     Pick<
       WorkloadGate,
       'workflowUid' | 'nodeId' | 'openedAt' | 'pipelineDigest'

@@ -63,11 +63,10 @@ export const DIGEST_VERSIONS: readonly DigestVersion[] = [
 ];
 
 /** What the evidence of a gate depends on. The archive has it too. */
-export interface EvidenceSource
-  extends Pick<
-    Run,
-    'uid' | 'kind' | 'attempt' | 'outputs' | 'artifacts' | 'pipelineDigest'
-  > {
+export interface EvidenceSource extends Pick<
+  Run,
+  'uid' | 'kind' | 'attempt' | 'outputs' | 'artifacts' | 'pipelineDigest'
+> {
   nodes: Readonly<Record<string, Pick<ArgoNode, 'id' | 'children'>>>;
   graph: ReadonlyArray<Pick<Run['graph'][number], 'id' | 'displayName'>>;
   gates: ReadonlyArray<Pick<ArgoNode, 'id'>>;

@@ -10,7 +10,7 @@ const toNodes = (run: string, items: string[]) =>
         id: item,
         name: `${run}[1].region(${index}:${item})[0].approve`,
         suspend: { isGate: true },
-      } as NodeView),
+      }) as NodeView,
   );
 
 it.each([

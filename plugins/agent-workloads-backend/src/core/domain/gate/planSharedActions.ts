@@ -17,8 +17,7 @@ export type RefusedAction = IndexedAction & { message: string };
 
 /** What an approved gate does with its actions: nothing yet, or it starts some and records why the others never run. */
 export type SharedActionsPlan =
-  | { waitsFor: string }
-  | { actions: IndexedAction[]; refused: RefusedAction[] };
+  { waitsFor: string } | { actions: IndexedAction[]; refused: RefusedAction[] };
 
 /**
  * Gives each action one outcome per run. It runs after the last gate that shows it, and only if all of them approved it

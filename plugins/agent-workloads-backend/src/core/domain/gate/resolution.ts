@@ -11,8 +11,10 @@ export type RecordedResolution = NonNullable<WorkloadGate['resolution']>;
 export type ResolvedState = RecordedResolution['state'] | 'Answered';
 
 /** An outcome as people read it. */
-export interface ShownResolution
-  extends Pick<RecordedResolution, 'by' | 'comment' | 'sentBack'> {
+export interface ShownResolution extends Pick<
+  RecordedResolution,
+  'by' | 'comment' | 'sentBack'
+> {
   state: ResolvedState;
   answers?: Record<string, string>;
 }

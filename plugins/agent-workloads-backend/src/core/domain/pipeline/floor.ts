@@ -116,9 +116,9 @@ export function readPipelineApproval(
     floor: floor.value,
     defaults: defaults.value,
     unreadable: [
-      ...floor.problems.map(message => ({ what: 'floor', message } as const)),
+      ...floor.problems.map(message => ({ what: 'floor', message }) as const),
       ...defaults.problems.map(
-        message => ({ what: 'defaults', message } as const),
+        message => ({ what: 'defaults', message }) as const,
       ),
     ],
   };

@@ -100,7 +100,7 @@ function isFormWrapper(command: unknown): boolean {
 }
 
 function formatCommand({ command, args, source }: Container): string {
-  const words = [isFormWrapper(command) ? [] : command ?? [], args ?? []]
+  const words = [isFormWrapper(command) ? [] : (command ?? []), args ?? []]
     .flat()
     .map(String);
   const [shell, flag, script = ''] = words;

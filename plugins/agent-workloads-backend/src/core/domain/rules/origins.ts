@@ -85,7 +85,7 @@ export function updateRuleOrigins(
       gates: changedRule?.gates ?? gates,
       ...decideSpotChecks(rule, earlier, edit),
       isReviewed: changedRule
-        ? changedRule.isReviewed ?? true
+        ? (changedRule.isReviewed ?? true)
         : earlier?.isReviewed,
     };
   };

@@ -102,8 +102,9 @@ function listOverridable(
   const sourced = specs
     .flatMap(listParameters)
     .flatMap(({ name, valueFrom }) => (valueFrom?.configMapKeyRef ? name : []));
-  return listParameters(getEffectiveSpec(workflow)).flatMap(({ name, value }) =>
-    value !== undefined && sourced.includes(name) ? name : [],
+  return listParameters(getEffectiveSpec(workflow)).flatMap(
+    ({ name, value }) =>
+      value !== undefined && sourced.includes(name) ? name : [],
   );
 }
 

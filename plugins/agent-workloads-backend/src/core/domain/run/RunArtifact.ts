@@ -19,8 +19,10 @@ export interface RunArtifact {
 }
 
 /** An artifact that the backend can only name. */
-export interface UnreadArtifact
-  extends Pick<RunArtifact, 'nodeId' | 'step' | 'artifact'> {
+export interface UnreadArtifact extends Pick<
+  RunArtifact,
+  'nodeId' | 'step' | 'artifact'
+> {
   reason: 'elsewhere' | 'notStored';
   /** Where it is, and why the backend doesn't read it. Absent in older records. */
   problem?: string;

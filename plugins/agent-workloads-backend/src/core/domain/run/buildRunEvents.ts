@@ -47,7 +47,7 @@ export function buildRunEvents(
     const isWorkloadEvent = kind === WORKLOAD_KIND;
     const original = formatRawEvent(event);
     const message = isWorkloadEvent
-      ? event.message ?? original
+      ? (event.message ?? original)
       : describeKubeEvent(event);
     const view: RunEvent = {
       at,

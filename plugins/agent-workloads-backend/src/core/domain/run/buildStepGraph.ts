@@ -183,8 +183,8 @@ function toNodeView(node: ArgoNode, index: NodeIndex): NodeView {
     id: node.id,
     name: node.name,
     displayName: node.displayName ?? node.name,
-    type: node.type === 'Retry' ? last?.type ?? 'Pod' : node.type,
-    phase: waiting ? 'Waiting' : node.phase ?? 'Pending',
+    type: node.type === 'Retry' ? (last?.type ?? 'Pod') : node.type,
+    phase: waiting ? 'Waiting' : (node.phase ?? 'Pending'),
     ...(message !== undefined && {
       message: truncate(message, MAX_VALUE_LENGTH),
     }),

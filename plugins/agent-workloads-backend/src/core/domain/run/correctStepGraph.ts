@@ -123,7 +123,7 @@ function followArgoEdges(
   for (const { id } of views) {
     const reached = new Set(nodes[id]?.children);
     for (const next of reached) {
-      const children = shown.has(next) ? [] : nodes[next]?.children ?? [];
+      const children = shown.has(next) ? [] : (nodes[next]?.children ?? []);
       visits += 1 + children.length;
       if (visits > MAX_VISITS) return edges;
       if (shown.has(next)) edges.add([id], [next]);

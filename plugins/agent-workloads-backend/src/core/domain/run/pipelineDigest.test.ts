@@ -29,7 +29,7 @@ const aRun = (metadata: object, image = 'agent:1'): Workflow =>
         ],
       },
     },
-  } as unknown as Workflow);
+  }) as unknown as Workflow;
 const before = aRun({ creationTimestamp: null });
 const after = aRun({});
 

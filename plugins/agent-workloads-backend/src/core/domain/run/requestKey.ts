@@ -7,8 +7,7 @@ import type { RunArtifact } from './RunArtifact';
 
 /** Says where the content of a request is: in the backend's database, or in the parameters of its workload. */
 export type RequestKey =
-  | { id: string; workloadUid: string; digest: string }
-  | { text: string };
+  { id: string; workloadUid: string; digest: string } | { text: string };
 
 /** The step name under which the UI shows the files of a request. */
 export const REQUEST_STEP_NAME = 'ask';

@@ -23,7 +23,7 @@ export function listRunParameters(
 ): RunParameter[] | undefined {
   const { spec, status } = workflow;
   const pipeline = spec.workflowTemplateRef
-    ? status?.storedWorkflowTemplateSpec ?? template
+    ? (status?.storedWorkflowTemplateSpec ?? template)
     : spec;
   if (!pipeline) return undefined;
   const values = new Map(

@@ -38,11 +38,10 @@ export interface TracedValues {
   }>;
 }
 
-export interface TracedStep
-  extends Pick<
-    ArgoNode,
-    'id' | 'name' | 'displayName' | 'startedAt' | 'finishedAt'
-  > {
+export interface TracedStep extends Pick<
+  ArgoNode,
+  'id' | 'name' | 'displayName' | 'startedAt' | 'finishedAt'
+> {
   /** Only of gates. */
   inputs?: TracedValues;
   /** Only of gates: the IDs of the groups around it, innermost first. */

@@ -10,8 +10,10 @@ export const POD_NAME_FORMAT_ANNOTATION =
   'workflows.argoproj.io/pod-name-format';
 
 /** What the names of a run's pods are derived from. */
-export interface PodNameSource
-  extends Pick<AttemptView, 'nodes' | 'workflowName'> {
+export interface PodNameSource extends Pick<
+  AttemptView,
+  'nodes' | 'workflowName'
+> {
   /** Default: `v2`. */
   podNameFormat?: string;
 }

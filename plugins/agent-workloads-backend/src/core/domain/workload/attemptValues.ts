@@ -41,7 +41,9 @@ export function listShownParameters(
     .map(({ name, value }) => ({
       name,
       value:
-        value === REQUEST_FILE_PLACEHOLDER ? chosen.get(name) ?? value : value,
+        value === REQUEST_FILE_PLACEHOLDER
+          ? (chosen.get(name) ?? value)
+          : value,
     }));
 }
 

@@ -63,8 +63,7 @@ export function findBlockerOtherThanLock({
 export function findLastingBlocker({
   conditions = [],
 }: Pick<AgentWorkloadStatus, 'conditions'> = {}):
-  | { cause: string; message: string }
-  | undefined {
+  { cause: string; message: string } | undefined {
   const { message = '' } =
     conditions.find(({ reason }) => reason === STEP_BLOCKED) ?? {};
   if (message.startsWith(INVALID_PROPOSAL_PREFIX))

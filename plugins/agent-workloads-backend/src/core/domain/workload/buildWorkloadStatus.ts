@@ -142,7 +142,7 @@ function buildRunFields(
     argoPhase: suspended ? 'Suspended' : run.phase,
     startedAt: run.startedAt,
     finishedAt: run.ended
-      ? run.finishedAt ?? toKubeTimestamp(observed.now)
+      ? (run.finishedAt ?? toKubeTimestamp(observed.now))
       : undefined,
     // If the nodes are not readable, keep the last known values.
     ...(run.nodesProblem === undefined && buildNodeFields(observed, run)),

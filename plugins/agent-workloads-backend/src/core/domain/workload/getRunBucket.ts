@@ -6,8 +6,7 @@ export function getRunBucket({
   connection,
   environment,
 }: Pick<ObservedWorkload, 'kind' | 'connection' | 'environment'>):
-  | string
-  | undefined {
+  string | undefined {
   return kind.usesConnection
     ? connection?.artifacts?.bucket
     : environment?.bucket;

@@ -85,7 +85,7 @@ function inheritLineage(last: KnownAttempt, history: AttemptHistory): Lineage {
   const { isCompleted, beganAt } = last;
   const lineage = resolveLineage(last, history);
   // A completed attempt has replaced the work of the runs before it.
-  const since = isCompleted ? beganAt : lineage.since ?? beganAt;
+  const since = isCompleted ? beganAt : (lineage.since ?? beganAt);
   return { ...lineage, since };
 }
 

@@ -131,7 +131,7 @@ describe('a run with several gates', () => {
       record: aGate(
         summary === undefined ? {} : { nothingFound: { summary, mac: '' } },
       ),
-    } as ObservedGate);
+    }) as ObservedGate;
   const other = 'No refund is due';
 
   it('found nothing only if no gate had anything to decide', () => {

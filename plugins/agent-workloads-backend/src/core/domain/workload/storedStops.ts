@@ -5,18 +5,17 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Workflow } from '../argo/types';
 
-export interface StoredStop
-  extends Pick<
-    EmergencyStop,
-    | 'id'
-    | 'scope'
-    | 'reason'
-    | 'by'
-    | 'at'
-    | 'owner'
-    | 'releasedBy'
-    | 'releasedAt'
-  > {
+export interface StoredStop extends Pick<
+  EmergencyStop,
+  | 'id'
+  | 'scope'
+  | 'reason'
+  | 'by'
+  | 'at'
+  | 'owner'
+  | 'releasedBy'
+  | 'releasedAt'
+> {
   /** Identifies the scope's cluster after a rename. */
   clusterUid?: string;
   /** The name that the cluster had when it was stopped. History still has it. */

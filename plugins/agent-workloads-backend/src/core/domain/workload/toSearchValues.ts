@@ -52,7 +52,7 @@ export function toSearchValues(
   );
   // The other parameters of an agent's run are its environment's settings.
   const values: readonly RunParameter[] = kind.usesConnection
-    ? parameters ?? chosen
+    ? (parameters ?? chosen)
     : omitSuppliedParameters(chosen);
   if (values.length === 0) return { values: '', pairs: '' };
   const mask = createSecretMask([

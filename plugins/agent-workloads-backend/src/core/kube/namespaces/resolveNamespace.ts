@@ -9,11 +9,10 @@ import {
 import type { CachedKind, ResolvedNamespace } from './ResolvedNamespace';
 
 /** What a cluster's watches know about namespaces. */
-interface NamespaceFacts
-  extends Record<
-    Exclude<CachedKind, 'schedules' | 'clusterTemplates'>,
-    CacheState
-  > {
+interface NamespaceFacts extends Record<
+  Exclude<CachedKind, 'schedules' | 'clusterTemplates'>,
+  CacheState
+> {
   schedules: { cache: CacheState };
   clusterTemplates?: CacheState;
   connectedClusterTemplates?: CacheState;

@@ -16,9 +16,9 @@ interface Options<T extends { metadata: ObjectMeta }> {
  * Adds the namespaces of patterns to a cache. The name alone chooses the side that answers, so a name that matches a
  * pattern is never an environment.
  */
-export class CombinedCache<T extends { metadata: ObjectMeta }>
-  implements ObjectCache<T>
-{
+export class CombinedCache<
+  T extends { metadata: ObjectMeta },
+> implements ObjectCache<T> {
   readonly shared: SharedWatch<T>;
   readonly #options: Options<T>;
   readonly #listeners = new Set<ChangeListener<T>>();

@@ -9,8 +9,10 @@ import {
 } from '../storedObjects';
 import { WatchLoop, type ListWatch, type WatchLoopOptions } from '../WatchLoop';
 
-export interface SharedWatchOptions<T>
-  extends Omit<WatchLoopOptions<T>, 'source'> {
+export interface SharedWatchOptions<T> extends Omit<
+  WatchLoopOptions<T>,
+  'source'
+> {
   /** Without a namespace, for the whole cluster. */
   createSource(namespace?: string): ListWatch<T>;
   onChange: ChangeListener<T>;

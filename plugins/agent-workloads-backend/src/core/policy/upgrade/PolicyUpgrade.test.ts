@@ -37,7 +37,7 @@ const inputOf = (parameters: object) =>
     workload: { namespace: 'demo', name: 'earlier' },
     gate: { attempt: 1, terms: { mode: 'PolicyThenManual' } },
     actions: [{ id: 'a', title: 'Deploy', parameters }],
-  } as unknown as PolicyInput);
+  }) as unknown as PolicyInput;
 
 const rego = new RegoEngine({ timeoutMs: 30_000 });
 const running: Array<{ stop(): Promise<void> }> = [rego];
@@ -194,9 +194,8 @@ describe.each([
   });
 
   it('tells an owner once, and leaves alone what is written after the upgrade', async () => {
-    const { policyUpgrade, restart, store, write, verdict } = await upgrade(
-      AFFECTED,
-    );
+    const { policyUpgrade, restart, store, write, verdict } =
+      await upgrade(AFFECTED);
     const notify = jest.fn().mockRejectedValueOnce(new Error('unavailable'));
     await expect(policyUpgrade.announce(store, notify)).rejects.toThrow(
       'unavailable',

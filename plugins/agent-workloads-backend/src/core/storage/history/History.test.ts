@@ -131,9 +131,10 @@ function describeHistory(open: () => Promise<History>) {
           createdAt: `2026-11-1${day}T12:00:00Z`,
         }),
       );
-    const filters = ['a', 'b'].map(
-      (name): HistoryFilter => ({ column: 'namespace', values: [name] }),
-    );
+    const filters = ['a', 'b'].map((name): HistoryFilter => ({
+      column: 'namespace',
+      values: [name],
+    }));
     const results = await history.listLastResults(filters, 1);
     expect(results.map(({ uid }) => uid).sort()).toEqual(['w1', 'w2']);
   });

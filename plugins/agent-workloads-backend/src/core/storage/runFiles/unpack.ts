@@ -12,7 +12,8 @@ export const IS_LINK = 'It is a link to another file.';
 /** The API's limit for the path of a file. */
 export const MAX_PATH_LENGTH = 512;
 const DAMAGED = "The archive is damaged, and can't be unpacked.";
-const UNKNOWN_FORMAT = "The rest of the archive has a format that can't be shown.";
+const UNKNOWN_FORMAT =
+  "The rest of the archive has a format that can't be shown.";
 
 export interface ArchiveEntry {
   path: string;
@@ -68,7 +69,8 @@ export function readTar(
       if (event.type !== 'entry') continue;
       const { path, type, linkpath, ignore } = event.entry;
       // The body of a sparse file lacks its holes, so it isn't the file's content.
-      if (ignore || type === 'SparseFile') return { entries, problem: UNKNOWN_FORMAT };
+      if (ignore || type === 'SparseFile')
+        return { entries, problem: UNKNOWN_FORMAT };
       if (type === 'Directory') continue;
       if (entries.length >= maxEntries)
         return { entries, problem: describeTooManyFiles(maxEntries) };

@@ -88,7 +88,7 @@ export async function startPipeline(
   }
 
   async function settle(): Promise<void> {
-    for (let quiet = 0; quiet < 3; ) {
+    for (let quiet = 0; quiet < 3;) {
       const before = store.writes.length;
       await reconcileAll();
       await runActions();

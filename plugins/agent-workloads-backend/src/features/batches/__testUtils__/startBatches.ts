@@ -86,7 +86,7 @@ export async function startBatches(
       items: entityRefs.map((ref, i) =>
         sharedPatches.has(ref)
           ? aComponent(ref, 'c0')
-          : components.get(ref) ?? items[i],
+          : (components.get(ref) ?? items[i]),
       ),
     };
   };
@@ -201,7 +201,7 @@ export async function startBatches(
 
   /** Runs Argo and the controllers until they neither write nor query. */
   async function settle(): Promise<void> {
-    for (let quiet = 0; quiet < 10; ) {
+    for (let quiet = 0; quiet < 10;) {
       // Waits for the queries that are already queued.
       await db('batches').count();
       const before = countActivity();

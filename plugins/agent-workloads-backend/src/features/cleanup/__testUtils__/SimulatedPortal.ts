@@ -173,7 +173,7 @@ export class SimulatedPortal {
   async #settle(): Promise<void> {
     const { pool } = this.#db.client;
     const readProgress = () => JSON.stringify([this.calls, this.#timersSet]);
-    for (let quiet = 0; quiet < QUIET_TURNS; ) {
+    for (let quiet = 0; quiet < QUIET_TURNS;) {
       const before = readProgress();
       const isBusy =
         pool.numUsed() + pool.numPendingAcquires() > 0 ||

@@ -97,7 +97,10 @@ class Team {
   readonly #objections = new Map<string, string>();
   #policy = EMPTY_POLICY;
 
-  constructor(readonly rego: RegoEngine, gates: readonly GateEvaluation[]) {
+  constructor(
+    readonly rego: RegoEngine,
+    gates: readonly GateEvaluation[],
+  ) {
     const currencies = gates.flatMap(({ input }) =>
       input.actions.flatMap(({ amount }) => amount?.currency ?? []),
     );

@@ -29,7 +29,7 @@ function pauses(seed: number, rate: number, actions: number): boolean {
   const scope = { clusterUid: '', namespace: '', workloadUid: `${seed}` };
   const seals = new WorkloadSeals(TEST_SEALER, scope);
   const checks: SpotCheck[] = [];
-  for (let left = actions; left > 0; ) {
+  for (let left = actions; left > 0;) {
     const size = Math.min(left, pickGateSize(random));
     left -= size;
     const gate = { workflowUid: `${left}`, nodeId: 'gate' };

@@ -41,7 +41,7 @@ export function splitRulesByUsage(text: string): {
   for (const reference of references) {
     const [name = ''] = reference.split('.');
     const candidates =
-      name === '' ? [...pending.values()].flat() : pending.get(name) ?? [];
+      name === '' ? [...pending.values()].flat() : (pending.get(name) ?? []);
     for (const { rule, path } of candidates) {
       if (used.has(rule) || !pathsOverlap(reference, path)) continue;
       used.add(rule);

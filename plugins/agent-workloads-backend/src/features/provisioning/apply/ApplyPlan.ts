@@ -27,11 +27,10 @@ export interface ApplyItem {
 }
 
 /** A request that passed all checks. */
-export interface ApplyPlan
-  extends Pick<
-    ManifestRequest,
-    'prune' | 'replaceEdits' | 'overwrite' | 'renewSecrets'
-  > {
+export interface ApplyPlan extends Pick<
+  ManifestRequest,
+  'prune' | 'replaceEdits' | 'overwrite' | 'renewSecrets'
+> {
   /** In the order of applying. */
   items: ApplyItem[];
   namespaces: string[];

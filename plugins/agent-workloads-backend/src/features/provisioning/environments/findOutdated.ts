@@ -51,9 +51,10 @@ function listChangedValues(
             },
           ];
     }),
-    ...(record?.undecided ?? []).map(
-      (name): OutdatedReason => ({ type: 'undecided', name }),
-    ),
+    ...(record?.undecided ?? []).map((name): OutdatedReason => ({
+      type: 'undecided',
+      name,
+    })),
   ];
 }
 

@@ -7,8 +7,7 @@ import { splitCommaList } from '../../../core/domain/text';
 export function readTemplateRecord({
   metadata: { annotations = {} },
 }: WorkflowTemplate):
-  | { template: string; version: string; digests: string[] }
-  | undefined {
+  { template: string; version: string; digests: string[] } | undefined {
   const template = normalizeTemplateRef(annotations[ANNOTATIONS.template]);
   const digests = splitCommaList(annotations[ANNOTATIONS.templateDigests]);
   const version = annotations[ANNOTATIONS.templateVersion] ?? '';

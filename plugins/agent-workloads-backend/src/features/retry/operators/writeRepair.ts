@@ -115,9 +115,8 @@ export async function writeRepair(
   await prepare?.();
   const manifest = withUserLabels(workflow, creator, isRetry);
   await assertAdmitted(admit, admission);
-  const written = await (isRetry
-    ? store.replaceWorkflow(manifest)
-    : store.createWorkflow(manifest)
+  const written = await (
+    isRetry ? store.replaceWorkflow(manifest) : store.createWorkflow(manifest)
   ).catch(error => {
     throw explainRefusal(error, connection.namespace);
   });

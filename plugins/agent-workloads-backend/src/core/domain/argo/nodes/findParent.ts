@@ -8,7 +8,7 @@ export function findParent(
   name: string,
   byName: ReadonlyMap<string, ArgoNode>,
 ): ArgoNode | undefined {
-  for (let rest = name; LAST_PART.test(rest); ) {
+  for (let rest = name; LAST_PART.test(rest);) {
     rest = rest.replace(LAST_PART, '');
     const parent = byName.get(rest);
     if (parent) return parent;

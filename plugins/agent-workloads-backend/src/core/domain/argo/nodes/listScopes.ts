@@ -138,10 +138,12 @@ function listInputs(
       return { name: input.name, source: 'a parameter that has changed since' };
     const declared =
       argument?.value === undefined
-        ? argument ?? find(template?.inputs)
+        ? (argument ?? find(template?.inputs))
         : { value: argument.value };
     // The node has the ConfigMap's name with its tags expanded.
-    const origin = input.valueFrom?.configMapKeyRef ? input : declared ?? input;
+    const origin = input.valueFrom?.configMapKeyRef
+      ? input
+      : (declared ?? input);
     const resolved = toScopeValue(input, findValueSource(origin, variables));
     // The input of a question only prefills its answer.
     return find(template?.outputs)?.valueFrom?.supplied

@@ -63,7 +63,7 @@ function listSources(value: unknown, variables: Variables): string[] {
     if (scope === 'workflow.outputs')
       return name ? `the global output ${name}` : 'a global output';
     const all =
-      scope === 'inputs' ? variables.inputs ?? [] : variables.workflow;
+      scope === 'inputs' ? (variables.inputs ?? []) : variables.workflow;
     // Without a known name, as in `workflow.parameters.json`, it can be any of them.
     const named = all.find(each => each.name === name);
     return (named ? [named] : all).flatMap(({ source }) => source ?? []);
@@ -86,7 +86,7 @@ export function isOutdated(
     PLAIN_TAG,
     (tag, scope: 'inputs' | 'workflow', name) =>
       remaining-- > 0
-        ? variables[scope]?.find(each => each.name === name)?.value ?? tag
+        ? (variables[scope]?.find(each => each.name === name)?.value ?? tag)
         : tag,
   );
   return (

@@ -40,7 +40,7 @@ export function describeKubeEvent(event: KubeEvent): string {
   const { reason = '' } = event;
   // Anybody can write an event with the reason `constructor`.
   const [pattern, template] = Object.hasOwn(EVENT_MESSAGES, reason)
-    ? EVENT_MESSAGES[reason] ?? []
+    ? (EVENT_MESSAGES[reason] ?? [])
     : [];
   const groups = pattern?.exec(event.message?.trim() ?? '');
   if (!template || !groups) return original;

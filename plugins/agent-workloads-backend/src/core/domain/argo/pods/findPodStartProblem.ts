@@ -153,7 +153,7 @@ export function findKnownPodProblem(text: string): BlockedStep | undefined {
   const image = findImageProblem(text);
   const found = image
     ? { ...image, kind: 'ImageUnavailable' satisfies CauseKind }
-    : findSchedulingProblem(text) ?? matchProblemRule(text);
+    : (findSchedulingProblem(text) ?? matchProblemRule(text));
   return found && { ...found, message: truncateMessage(found.message) };
 }
 

@@ -46,12 +46,14 @@ function readParameter(
   const { name, description, value, valueFrom } = parameter;
   const isFromConfigMap = Boolean(valueFrom?.configMapKeyRef);
   // Argo ignores the `default` of an argument.
-  const applied = toText(kind === 'input' ? value ?? parameter.default : value);
+  const applied = toText(
+    kind === 'input' ? (value ?? parameter.default) : value,
+  );
   // A ConfigMap replaces the value and the default of an input.
   const own = kind === 'input' ? undefined : applied;
   const preset = isFromConfigMap
     ? own
-    : applied ?? toText(parameter.default ?? valueFrom?.default);
+    : (applied ?? toText(parameter.default ?? valueFrom?.default));
   return {
     name,
     description: toText(description),

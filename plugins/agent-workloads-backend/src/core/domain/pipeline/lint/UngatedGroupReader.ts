@@ -102,7 +102,7 @@ function getTasks(
   if (container || containerSet) return undefined;
   if (steps?.length) return steps;
   if (!dag)
-    return steps || http || plugin ? defaults.steps ?? steps : undefined;
+    return steps || http || plugin ? (defaults.steps ?? steps) : undefined;
   const added = new Map(defaults.dag?.tasks.map(task => [task.name, task]));
   const tasks = dag.tasks.map(task => {
     const base = added.get(task.name);
@@ -119,7 +119,7 @@ function getTasks(
 function mergeDefaults<T>(base: T | undefined, own: T): T {
   if (!isRecord(base) || !isRecord(own)) {
     const isEmpty = !own || (Array.isArray(own) && own.length === 0);
-    return isEmpty ? base ?? own : own;
+    return isEmpty ? (base ?? own) : own;
   }
   const fields = Object.entries(own).map(([key, value]) => [
     key,

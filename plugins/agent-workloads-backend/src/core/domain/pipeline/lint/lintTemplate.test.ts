@@ -366,7 +366,7 @@ describe('references to other WorkflowTemplates', () => {
     ({
       ...aPipeline(spec),
       metadata: { name: 'shared' },
-    } as unknown as WorkflowTemplate);
+    }) as unknown as WorkflowTemplate;
 
   it('warns where there is nowhere to look them up', () => {
     expect(told(manifest)).toEqual([`warning unknown-reference ${MAIN}[3]`]);
@@ -397,7 +397,7 @@ describe('references to other WorkflowTemplates', () => {
 
   it('does not stumble over one that is none', () => {
     const lookup = () =>
-      ({ metadata: 7, spec: 'x' } as unknown as WorkflowTemplate);
+      ({ metadata: 7, spec: 'x' }) as unknown as WorkflowTemplate;
     expect(told(manifest, { lookup })).toEqual([
       'error unreadable-reference spec.templates',
       `error unknown-reference ${MAIN}[3]`,

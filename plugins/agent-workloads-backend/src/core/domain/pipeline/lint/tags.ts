@@ -1,7 +1,6 @@
 /** A place in a text where Argo inserts a value. */
 export type Tag =
-  | { kind: 'variable'; name: string }
-  | { kind: 'expression'; text: string };
+  { kind: 'variable'; name: string } | { kind: 'expression'; text: string };
 
 /** All `{{…}}` in a text, in order. */
 export function parseTemplateTags(text: string): Tag[] {

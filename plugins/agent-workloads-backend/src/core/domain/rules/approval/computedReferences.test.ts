@@ -28,7 +28,7 @@ const steps = (...tasks: object[]) => ({
   steps: tasks.map((task, index) => [{ name: `step-${index}`, ...task }]),
 });
 const toTemplate = (name: string, spec: object) =>
-  ({ kind: 'WorkflowTemplate', metadata: { name }, spec } as WorkflowTemplate);
+  ({ kind: 'WorkflowTemplate', metadata: { name }, spec }) as WorkflowTemplate;
 
 const WORK = { name: 'work', container: {} };
 const GATE = { template: 'gate' };

@@ -9,11 +9,10 @@ export interface Match {
   uncertain?: true;
 }
 
-export interface ParameterSite
-  extends Pick<
-    GateSite,
-    'questions' | 'overridable' | 'earlierOutputs' | 'listReleased'
-  > {
+export interface ParameterSite extends Pick<
+  GateSite,
+  'questions' | 'overridable' | 'earlierOutputs' | 'listReleased'
+> {
   /** Those of the gate, its groups and the run, innermost first. */
   values: ReadonlyArray<{ name: string; value?: string }>;
 }

@@ -81,7 +81,7 @@ function outlineCalls(
       ].map(({ name }) => name),
       values: values
         .flatMap(value =>
-          isRecord(value) ? Object.values(value) : value ?? [],
+          isRecord(value) ? Object.values(value) : (value ?? []),
         )
         .map(String),
     };
@@ -191,7 +191,7 @@ export function matchesNames(
 ): boolean {
   return Boolean(
     findMatchingPattern(template, templates) &&
-      findMatchingPattern(step, steps),
+    findMatchingPattern(step, steps),
   );
 }
 

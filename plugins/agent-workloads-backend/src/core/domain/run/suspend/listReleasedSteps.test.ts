@@ -95,7 +95,7 @@ function release(main: object, spec = {}, test?: object) {
     },
   } as unknown as Workflow;
   const aNode = (name: string, fields: object) =>
-    ({ id: name, name, phase: 'Running', ...fields } as ArgoNode);
+    ({ id: name, name, phase: 'Running', ...fields }) as ArgoNode;
   const gate = aNode('run.approve', {
     templateName: 'gate',
     boundaryID: 'run',

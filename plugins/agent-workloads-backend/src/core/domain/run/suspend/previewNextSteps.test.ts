@@ -39,7 +39,7 @@ function preview(main: object, { test = {}, root = 'run' } = {}) {
     spec: { templates, onExit: 'clean', arguments: { parameters } },
   } as Workflow;
   const aNode = (name: string, fields: object) =>
-    ({ id: name, name, phase: 'Running', ...fields } as ArgoNode);
+    ({ id: name, name, phase: 'Running', ...fields }) as ArgoNode;
   const gate = aNode(`${root}.approve`, {
     templateName: 'gate',
     boundaryID: root,

@@ -144,7 +144,7 @@ class Preview {
         when:
           when && shared.when
             ? `${shared.when} && (${when})`
-            : when ?? shared.when,
+            : (when ?? shared.when),
         depends: isReached
           ? undefined
           : task.depends || task.dependencies?.join(' && '),

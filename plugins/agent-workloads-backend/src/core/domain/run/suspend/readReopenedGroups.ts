@@ -79,7 +79,7 @@ export function readReopenedGroups(
         const { template } = locateNode(workflow, nodes, node);
         const scope = node.templateRef
           ? createRunSource(workflow).findOwner(node.templateRef)
-          : node.templateScope ?? LOCAL_SCOPE;
+          : (node.templateScope ?? LOCAL_SCOPE);
         if (!template || !scope) return undefined;
         const members = listMembers(node, byGroup.get(node.id) ?? []);
         const byTask = Map.groupBy(members, ({ task }) => task);

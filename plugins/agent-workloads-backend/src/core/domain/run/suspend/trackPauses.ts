@@ -26,7 +26,7 @@ export function trackPauses(
   const first = before
     ? now.ended?.map(({ id }) => id).concat(now.gateIds)
     : [];
-  const except = now.readOnly ? before?.except ?? first : undefined;
+  const except = now.readOnly ? (before?.except ?? first) : undefined;
   if (!except) return ended.length > 0 ? { ended } : undefined;
   const added = (now.ended ?? []).filter(({ id }) => !except.includes(id));
   return { ended: [...new Set([...ended, ...added.map(toPauseKey)])], except };

@@ -78,9 +78,9 @@ function leavesTargetUnchanged(
 ): boolean {
   return Boolean(
     target &&
-      run &&
-      readsApprovals(run.mountedFiles) &&
-      getEmptyProposalSummary(check, usage),
+    run &&
+    readsApprovals(run.mountedFiles) &&
+    getEmptyProposalSummary(check, usage),
   );
 }
 

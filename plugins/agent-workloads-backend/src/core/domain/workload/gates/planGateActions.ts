@@ -135,9 +135,9 @@ export function planGateActions(
     case 'resolving':
       return gate.resolution.state === 'Approved'
         ? planApprovedGate(observed, run, gate)
-        : planEarlyCancellation(observed, gate) ?? {
+        : (planEarlyCancellation(observed, gate) ?? {
             actions: [buildResolveEffect(observed, run, gate)],
-          };
+          });
     case 'executing':
       return planApprovedGate(observed, run, gate);
     case 'forged':
@@ -301,7 +301,8 @@ function planApprovedActions(
     );
   const by = resolution.by.includes(POLICY_ACTOR)
     ? POLICY_ACTOR
-    : getEffectiveVotes(approved).approvals.at(-1)?.by ?? resolution.by.at(-1);
+    : (getEffectiveVotes(approved).approvals.at(-1)?.by ??
+      resolution.by.at(-1));
   if (!by) return wait;
   const waitReason = started
     .map(item => findFollowUpBlocker(item, item))

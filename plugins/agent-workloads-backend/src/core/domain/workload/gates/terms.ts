@@ -178,7 +178,7 @@ export function applyApprovalFloor(
     escalateTo: restrictEscalation(terms.escalateTo ?? [], floor),
     threshold:
       Number(floor.threshold ?? 0) > Number(terms.threshold)
-        ? floor.threshold ?? terms.threshold
+        ? (floor.threshold ?? terms.threshold)
         : terms.threshold,
     opaPolicy: pickStricter(STRICTNESS, terms.opaPolicy, floor.opaPolicy),
   };

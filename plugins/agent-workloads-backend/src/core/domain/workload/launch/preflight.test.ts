@@ -23,7 +23,7 @@ function check(
   const { spec, template, ...rest } = options;
   const problems = preflight({
     workload: aWorkload({ spec }),
-    template: template === null ? undefined : template ?? aTemplate(),
+    template: template === null ? undefined : (template ?? aTemplate()),
     environment: anEnvironment().data,
     lookup: () => undefined,
     requester: { kind: 'unknown' },

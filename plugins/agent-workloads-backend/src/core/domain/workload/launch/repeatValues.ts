@@ -115,13 +115,11 @@ function compareParameters(
   );
   const dropped = [...before.values()]
     .filter(({ name }) => !current.has(name))
-    .map(
-      ({ name, value }): ParameterChange => ({
-        name,
-        effect: 'dropped',
-        lastValue: value,
-      }),
-    );
+    .map(({ name, value }): ParameterChange => ({
+      name,
+      effect: 'dropped',
+      lastValue: value,
+    }));
   return [...dropped, ...changed];
 }
 

@@ -96,7 +96,10 @@ export interface AttemptStart {
 export class WorkloadSeals {
   readonly #sealer: Sealer;
 
-  constructor(sealer: Sealer, readonly scope: SealScope) {
+  constructor(
+    sealer: Sealer,
+    readonly scope: SealScope,
+  ) {
     this.#sealer = sealer;
   }
 

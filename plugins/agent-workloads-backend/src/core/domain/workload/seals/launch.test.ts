@@ -203,9 +203,7 @@ const specSchema = (): Schema => {
     readFileSync(
       join(
         dirname(
-          require.resolve(
-            '@agent-workloads/backstage-plugin-agent-workloads-common/package.json',
-          ),
+          require.resolve('@agent-workloads/backstage-plugin-agent-workloads-common/package.json'),
         ),
         'crds/agentworkloads.agent-workloads.io.yaml',
       ),
