@@ -7,6 +7,7 @@ module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
       // These files use the project's scripts, which are not a package.
       files: [
         'killPortal.ts',
+        'adopt/deployBackstage.ts',
         'bench/startCountedBackend.ts',
         'browser/pullRequest.spec.ts',
         'contract/provisioning/*.ts',

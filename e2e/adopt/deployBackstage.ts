@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseDocument } from 'yaml';
+import { NEWEST_HOST_NODE } from '../../scripts/lib/hostNode';
 import { readCodeBlocks } from '../readCodeBlocks';
 import { followDockerfile, type Image } from './followDockerfile';
 import type { Adopter } from './followGuide';
@@ -47,7 +48,7 @@ function withImage(manifest: string, image: Image, port: number): string {
   };
   const document = parseDocument(manifest);
   for (const [key, value] of Object.entries({
-    image: 'agent-workloads/node:26',
+    image: `agent-workloads/node:${NEWEST_HOST_NODE}`,
     command: image.command,
     workingDir: '/app',
     env: Object.entries(env).map(([name, text]) => ({ name, value: text })),

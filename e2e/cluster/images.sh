@@ -124,7 +124,7 @@ make() {
   node)
     base "$folder"
     with_node "$folder"
-    pack docker.io/agent-workloads/node:26 "$folder" '{"Entrypoint":["node"],"User":"65532:65532"}'
+    pack "docker.io/agent-workloads/node:$(node -p 'parseInt(process.versions.node)')" "$folder" '{"Entrypoint":["node"],"User":"65532:65532"}'
     ;;
   agent-steps) on_node "$ROOT/packages/agent-steps" "$folder" ;;
   change-steps) # what its Dockerfile installs with apt comes from unpacked packages, and the shell is busybox
