@@ -23,7 +23,7 @@ exports.up = async function up(knex) {
       knex('attempts').where({ phase: 'Completed' }).select('workload_uid'),
     )
     .update({ is_received: true });
-  for (let after = ''; after !== undefined;) {
+  for (let after = ''; after !== undefined; ) {
     const rows = await knex('requests')
       .whereIn('workload_uid', knex('portal_gates').select('workload_uid'))
       .where('id', '>', after)
