@@ -45,6 +45,8 @@ function plainSchema(node) {
     if (key.startsWith('x-kubernetes-')) continue;
     // With these limits, the tool would generate a tuple type for every length.
     if (key === 'maxItems' || key === 'minItems') continue;
+    // The descriptions name the defaults, and TSDoc has no tag `@default`.
+    if (key === 'default') continue;
     out[key] =
       key === 'properties'
         ? Object.fromEntries(

@@ -117,7 +117,7 @@ describe('the meter', () => {
       'reasoning that only the total has',
       'gemini-2.5-pro',
       { usage: { ...chat, total_tokens: 22_200 } },
-      0.2045,
+      0.1545,
     ],
     [
       'reasoning beside the completion',

@@ -35,8 +35,6 @@ export interface AgentWorkloadSpec {
   orchestration: {
     /**
      * The workflow engine that runs the pipeline. Only Argo Workflows is supported. Default: `argo`.
-     *
-     * @default "argo"
      */
     type?: "argo";
     /**
@@ -49,8 +47,6 @@ export interface AgentWorkloadSpec {
       name: string;
       /**
        * The kind of the template to run. `ClusterWorkflowTemplate` requires `agentWorkloads.clusterTemplates` in Backstage's config, or in a connected namespace an entry of `templates` with `clusterScope`. Default: `WorkflowTemplate`.
-       *
-       * @default "WorkflowTemplate"
        */
       kind?: "WorkflowTemplate" | "ClusterWorkflowTemplate";
     };
@@ -80,26 +76,18 @@ export interface AgentWorkloadSpec {
   };
   /**
    * The lowest confidence that the agent must report for the policy to approve without asking people. It is a string with two decimals, from `0.00` to `1.00`. Backstage's config or the pipeline can enforce a higher one. With the default policy, destructive actions need at least `0.99`, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that. Nothing is auto-approved in connected namespaces. Default: `0.95`.
-   *
-   * @default "0.95"
    */
   autoApproveThreshold?: string;
   /**
    * How cautious the default policy is about auto-approving. `strict` checks the confidence of each action, treats an action as destructive unless it says otherwise, and asks people if more than 20% of crawled pages failed. `permissive` skips the first two checks, and raises the last limit to 50%. Nothing is auto-approved in connected namespaces. Default: `strict`.
-   *
-   * @default "strict"
    */
   opaPolicy?: "strict" | "permissive";
   /**
    * Who decides at the workload's gates, and how many must agree. The approval floors (minimum requirements) in Backstage's config and on the pipeline override any value that is less strict. In a connected namespace, its settings in Backstage's config replace the pipeline's floor.
-   *
-   * @default {}
    */
   approval?: {
     /**
      * Who decides at a gate. `Policy` leaves it to the policy alone. `PolicyThenManual` asks the approvers when the policy requires a review. `Manual` always asks them. A pipeline with a target parameter always uses `Manual`, but its empty proposals can be auto-approved. What the policy denies never runs, in any mode. Connected namespaces always use `Manual`. Default: `PolicyThenManual`.
-     *
-     * @default "PolicyThenManual"
      */
     mode?: "Policy" | "PolicyThenManual" | "Manual";
     /**
@@ -108,8 +96,6 @@ export interface AgentWorkloadSpec {
     approvers?: string[];
     /**
      * How many different people must approve at each gate. Unless `mode` is `Manual`, the policy can still auto-approve without them. If the requester is unknown, as with kubectl, `agentWorkloads.unknownRequester` in Backstage's config raises it to at least 2 by default. Default: `1`.
-     *
-     * @default 1
      */
     requiredApprovals?: number;
     /**
@@ -118,14 +104,10 @@ export interface AgentWorkloadSpec {
     mustInclude?: string[];
     /**
      * Whether the person who launched the workload can also approve it. This takes effect only if `agentWorkloads.approvalFloor.allowSelfApproval` is true in Backstage's config, and the pipeline doesn't forbid it. Default: `false`.
-     *
-     * @default false
      */
     allowSelfApproval?: boolean;
     /**
      * What happens if a gate is still undecided after `spec.timeouts.suspendGate`. With `Reject`, the gate expires and the run fails. With `Hold`, it keeps waiting until the run's time limit. With `Escalate`, the people in `escalateTo` can decide too, for the same time again, and then it expires. Connected namespaces always use `Hold`. Default: `Reject`.
-     *
-     * @default "Reject"
      */
     onTimeout?: "Reject" | "Hold" | "Escalate";
     /**
@@ -135,20 +117,14 @@ export interface AgentWorkloadSpec {
   };
   /**
    * The time limits for running steps and for waiting at gates. They don't apply in connected namespaces.
-   *
-   * @default {}
    */
   timeouts?: {
     /**
      * How long an attempt may run before the controller stops it, in seconds. Time spent waiting at gates doesn't count. Ignored in connected namespaces. Default: `1800` (30 minutes).
-     *
-     * @default 1800
      */
     execution?: number;
     /**
      * How long each gate waits for a decision before `spec.approval.onTimeout` applies, in seconds. Ignored in connected namespaces. Default: `1800` (30 minutes).
-     *
-     * @default 1800
      */
     suspendGate?: number;
   };
@@ -876,14 +852,10 @@ export interface AgentWorkloadScheduleSpec {
   schedule: string;
   /**
    * The IANA time zone in which `schedule` is interpreted, such as `Europe/Berlin`. Default: `Etc/UTC`.
-   *
-   * @default "Etc/UTC"
    */
   timeZone?: string;
   /**
    * What happens if a launch is due while an earlier workload of this schedule hasn't ended, even if it only waits at a gate or can't start. `Allow` launches anyway, `Forbid` skips this launch, and `Replace` launches after it has stopped the earlier workload, or deleted it if it hadn't started. Default: `Allow`.
-   *
-   * @default "Allow"
    */
   concurrencyPolicy?: "Allow" | "Forbid" | "Replace";
   /**
@@ -892,20 +864,14 @@ export interface AgentWorkloadScheduleSpec {
   startingDeadlineSeconds?: number;
   /**
    * Whether the schedule is paused. Workloads that already run aren't affected, and launches missed during the pause aren't caught up. Default: `false`.
-   *
-   * @default false
    */
   suspend?: boolean;
   /**
    * How many successful workloads of this schedule (phase `Completed`) to keep in the cluster. Older ones are deleted, but remain in Backstage's archive. Default: `3`.
-   *
-   * @default 3
    */
   successfulWorkloadsHistoryLimit?: number;
   /**
    * How many failed workloads of this schedule (phase `Failed`, which includes rejected, expired and stopped runs) to keep in the cluster. Older ones are deleted, but remain in Backstage's archive. Default: `3`.
-   *
-   * @default 3
    */
   failedWorkloadsHistoryLimit?: number;
   /**

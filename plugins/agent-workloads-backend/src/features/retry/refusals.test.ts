@@ -1,3 +1,4 @@
+/* eslint jest/expect-expect: ["warn", { "assertFunctionNames": ["expect", "expectText"] }] */
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
 import type {
