@@ -79,7 +79,8 @@ async function sendLog({ call, file, isRunning }: Reading): Promise<void> {
     if (bytesRead > 0) {
       const data = Buffer.from(buffer.subarray(0, bytesRead));
       position += bytesRead;
-      if (!response.write(data)) await drained(call);
+      // If the reader left during the read, no further event would end the wait.
+      if (!response.destroyed && !response.write(data)) await drained(call);
     } else if (follow && running) {
       await wait(POLL_MS);
     } else {
