@@ -7,7 +7,7 @@ HERE=$(cd "$(dirname "$0")" && pwd)
 . "$HERE/env.sh"
 ROOT=$(cd "$HERE/../.." && pwd)
 KUBERNETES=1.34.3
-BROWSERLESS=2.42.0
+BROWSERLESS=2.70.1
 LITELLM=1.106.12
 mkdir -p "$LOG" "$BIN"
 
