@@ -264,8 +264,14 @@ it(
 
     // Adam is the default approver, but Petra's group owns the component.
     const adam = await PortalApi.signIn(portal.url, USERS.adam);
-    expect((await adam.decide(at, 'approve', 'Yes')).status).toBe(403);
     const petra = await PortalApi.signIn(portal.url, USERS.petra);
+    const [shown] = (await petra.get(run)).body.gateHistory;
+    const refused = await adam.post(
+      `${run}/gates/${shown.nodeId}/decisions`,
+      { decision: 'approve', evidenceDigest: shown.evidenceDigest },
+      { 'idempotency-key': 'not-the-owner' },
+    );
+    expect(refused.status, JSON.stringify(refused.body)).toBe(404);
     const proposal = await petra.get(
       `${run}/attempts/1/proposals/${gate.proposalDigest}`,
     );
