@@ -1,4 +1,4 @@
-import { readdirSync, readlinkSync, realpathSync } from 'node:fs';
+import { fstatSync, readdirSync, statSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { ServerResponse } from 'node:http';
 import { join } from 'node:path';
@@ -6,9 +6,9 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { aServer } from './aServer';
 
 const isOpen = (path: string) =>
-  readdirSync('/proc/self/fd').some(name => {
+  readdirSync('/dev/fd').some(name => {
     try {
-      return readlinkSync(`/proc/self/fd/${name}`) === path;
+      return fstatSync(Number(name)).ino === statSync(path).ino;
     } catch {
       // The listing's own descriptor is closed by now.
       return false;
@@ -31,7 +31,7 @@ it('closes a log whose reader leaves during a read', async () => {
     },
   });
   onTestFinished(() => cluster.close());
-  path = join(realpathSync(cluster.dir), 'main.log');
+  path = join(cluster.dir, 'main.log');
   await writeFile(path, 'a line\n');
   const pods = `${cluster.url}/api/v1/namespaces/default/pods`;
   const created = await fetch(pods, {
