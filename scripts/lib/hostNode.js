@@ -20,7 +20,7 @@ const NEWEST_HOST_NODE = 24;
  * Returns the path of a Node.js. The first call downloads it.
  * @type {(major?: number) => Promise<string>}
  */
-async function ensureHostNode(major = OLDEST_HOST_NODE) {
+async function ensureHostNode(major = parseInt(OLDEST_HOST_NODE, 10)) {
   const folder = inRoot(`.tools/node-${major}`);
   const node = join(folder, 'node_modules/node/bin/node');
   if (existsSync(node)) return node;

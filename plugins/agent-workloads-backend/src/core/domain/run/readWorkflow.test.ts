@@ -182,19 +182,6 @@ describe('nodes that Argo packed', () => {
     },
   );
 
-  it('with zstd say what to do where Node.js can not read it', () => {
-    const compressedNodes = packNodes(nodes, 'zstd');
-    const { zstdDecompressSync } = zlib;
-    Object.assign(zlib, { zstdDecompressSync: undefined });
-    try {
-      expect(readNodes({ compressedNodes })).toMatchObject({
-        problem: expect.stringContaining('run the backend on Node.js 22.15'),
-      });
-    } finally {
-      Object.assign(zlib, { zstdDecompressSync });
-    }
-  });
-
   it.each([
     ['rubbish', Buffer.from('rubbish').toString('base64')],
     ['next to nothing', 'AA=='],

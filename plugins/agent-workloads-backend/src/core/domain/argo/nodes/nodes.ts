@@ -16,23 +16,14 @@ const MAX_BYTES = 64 * 1024 * 1024;
 const limit = { maxOutputLength: MAX_BYTES };
 const decompress = {
   gzip: (bytes: Buffer) => zlib.gunzipSync(bytes, limit),
-  zstd: (bytes: Buffer) => zstd().zstdDecompressSync(bytes, limit),
+  zstd: (bytes: Buffer) => zlib.zstdDecompressSync(bytes, limit),
   brotli: (bytes: Buffer) => zlib.brotliDecompressSync(bytes, limit),
 };
 const compress = {
   gzip: (bytes: Buffer) => zlib.gzipSync(bytes),
-  zstd: (bytes: Buffer) => zstd().zstdCompressSync(bytes),
+  zstd: (bytes: Buffer) => zlib.zstdCompressSync(bytes),
   brotli: (bytes: Buffer) => zlib.brotliCompressSync(bytes),
 };
-
-/** Older versions of Node.js have no zstd. */
-function zstd(): Pick<typeof zlib, 'zstdDecompressSync' | 'zstdCompressSync'> {
-  if (typeof zlib.zstdDecompressSync !== 'function')
-    throw new Error(
-      `they are packed with zstd, which Node.js ${process.version} can't read; run the backend on Node.js 22.15 or later`,
-    );
-  return zlib;
-}
 
 /** Reads a run's nodes from where Argo keeps them. Prefers the same source as Argo's own reader (workflow/hydrator). */
 export function readNodes(
