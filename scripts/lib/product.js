@@ -304,6 +304,9 @@ async function claimPlace(settings) {
  *   `onDeath` is called when a part ends by itself; `signal` aborts the start
  */
 async function startParts({ settings, onDeath, signal }, start) {
+  // This process calls the parts too, which a company's proxy can't reach.
+  const { NO_PROXY } = localEnv(process.env);
+  Object.assign(process.env, { NO_PROXY, no_proxy: NO_PROXY });
   const failed = new AbortController();
   const supervisor = new Supervisor(settings, failure => {
     failed.abort(failure);
