@@ -17,4 +17,8 @@ test('the portal shows its documents and its API', async ({ rita }) => {
 
   await open(rita, '/catalog/default/api/agent-workloads/definition');
   await expect(rita.getByText('/gates/decided')).toBeVisible();
+  await rita.getByText('/approvals', { exact: true }).click();
+  await expect(
+    rita.getByText('Deploy shop 2.4.0 to production').first(),
+  ).toBeVisible();
 });

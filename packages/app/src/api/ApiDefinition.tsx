@@ -6,6 +6,15 @@ import type {} from 'rapidoc/react';
 import type { RapiDocElement } from 'rapidoc';
 import { parse } from 'yaml';
 
+/** RapiDoc shows made-up values instead of a media type's `example`, but understands `examples`. */
+function toNamedExample(key: unknown, value: unknown): unknown {
+  const isMediaType = typeof key === 'string' && key.includes('/');
+  if (!isMediaType || !(value instanceof Object) || !('example' in value))
+    return value;
+  const { example, ...others } = value;
+  return { ...others, examples: { Example: { value: example } } };
+}
+
 /** The operations of an OpenAPI file. */
 export const ApiDefinition = () => {
   const { palette } = useTheme();
@@ -13,7 +22,7 @@ export const ApiDefinition = () => {
   const definition = String(entity.spec?.definition);
   const element = useRef<RapiDocElement>(null);
   useEffect(() => {
-    element.current?.loadSpec(parse(definition));
+    element.current?.loadSpec(parse(definition, toNamedExample));
   }, [definition]);
   return (
     <rapi-doc
