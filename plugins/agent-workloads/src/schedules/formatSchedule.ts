@@ -42,9 +42,11 @@ function formatExpression(
 ): string {
   if (!t('common.locale').startsWith('en')) return schedule;
   try {
-    return cronstrue.toString(schedule, {
+    const text = cronstrue.toString(schedule, {
       use24HourTimeFormat: timeFormat.clock('23:00').includes('23'),
     });
+    // With days of both the month and the week, cron needs only one of them to match.
+    return text.replace('month, and ', 'month, or ');
   } catch {
     return schedule;
   }
