@@ -48,6 +48,13 @@ describe('files, folders and globs', () => {
     expect(await read(...paths)).toEqual({ manifests });
   });
 
+  it('reads a hidden file only if a glob names it', async () => {
+    writeFileSync(join(workspace.path, '.draft.yaml'), map('draft'));
+    for (const glob of ['[!a]*.yaml', '!(a).yaml', './*.yaml'])
+      expect(await read(glob)).toEqual({ manifests: ['b'] });
+    expect(await read('.dr*.yaml')).toEqual({ manifests: ['draft'] });
+  });
+
   it('reads files in the encodings of editors, and names others', async () => {
     const save = (name: string, bytes: Buffer) =>
       writeFileSync(join(workspace.path, name), bytes);
@@ -68,6 +75,7 @@ describe('files, folders and globs', () => {
     ['a glob that matches nothing', 'x*.yaml', /matches no file/],
     ['a way out', '../other', /leads out of the workspace/],
     ['a glob that only excludes', '!b.yaml', /matches no file/],
+    ['a glob below a file', 'b.yaml/*', /matches no file/],
     ['a glob out', '../**', /not a valid pattern for workspace files/],
     ['an absolute path', '/etc/passwd', /leads out of the workspace/],
   ])('refuses %s', async (_, path, message) => {

@@ -35,6 +35,7 @@ function mergeObjects(parts: readonly WorkspaceObjects[]): WorkspaceObjects {
 }
 
 const isGlob = (path: string) => /[*?[\]{}!]/.test(path);
+const NAMES_HIDDEN = /(^|[/{,(|])\.[^/]/;
 const isManifest = (name: string) => /\.(ya?ml|json)$/i.test(name);
 
 class WorkspaceReader {
@@ -67,6 +68,11 @@ class WorkspaceReader {
       unique: true,
       // Otherwise `!secret.yaml` would apply every other file.
       expandNegationOnlyPatterns: false,
+      // Unlike `*`, an exclusion such as `[!s]*` matches hidden files, so they must be named.
+      ignore: NAMES_HIDDEN.test(pattern) ? [] : ['**/.*', '**/.*/**'],
+    }).catch((error: unknown): string[] => {
+      if (isError(error) && error.code === 'ENOTDIR') return [];
+      throw error;
     });
     if (names.length === 0)
       throw new InputError(
