@@ -249,6 +249,11 @@ decision := {"verdict": "allow"} if count([1 | n[_] + n[_] + n[_] < 0]) == 0`);
       'at own.rego:3. Two rules are both true, with different answers',
     ],
     [
+      'has two values for a key',
+      'decision := {"verdict": v | some v in ["allow", "deny"]}',
+      'An object gets different values for the same key',
+    ],
+    [
       'does not define the decision',
       'verdict := "allow"',
       'it does not define data.agent_workloads.gate.decision',

@@ -47,6 +47,8 @@ export function explainRegoError(
   { code, message, line = 0, column = 0 }: RegoProblem,
   text = '',
 ): string {
+  if (message.startsWith('object keys must be unique'))
+    return `${message}. An object gets different values for the same key. Make sure that each key has only one`;
   if (code === 'eval_conflict_error')
     return `${message
       .replace(/\n\s*/, ' ')
