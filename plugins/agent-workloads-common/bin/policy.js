@@ -1,4 +1,5 @@
 #!/usr/bin/env node
+// @ts-check
 'use strict';
 /**
  * Tests the policy of a pipeline, and says what it would have done at past gates. For the pipeline's CI: the exit code
@@ -12,7 +13,12 @@ const USAGE = `Usage: AGENT_WORKLOADS_TOKEN=… agent-workloads-policy BACKEND P
   PIPELINE  CLUSTER/NAMESPACE/NAME
   The token needs access to the plugin agent-workloads, see "externalAccess" in the documents of Backstage.`;
 
-/** @param {{ gates: number, automatic: number, verdicts: Record<string, Record<string, number>> }} past */
+/**
+ * @typedef {{ gates: number, automatic: number, verdicts: { allow: Record<'Approved' | 'Rejected' | 'TimedOut', number> } }} Past
+ * @typedef {{ error?: Error, problem?: string, warnings?: string[], tests: { name: string, passed: boolean }[], past: Past }} Answer
+ */
+
+/** @param {Past} past */
 function inWords({ gates, automatic, verdicts: { allow } }) {
   const now = allow.Approved + allow.Rejected + allow.TimedOut;
   return [
@@ -23,7 +29,10 @@ function inWords({ gates, automatic, verdicts: { allow } }) {
   ].join(' ');
 }
 
-/** Reads a file as editors save it: in UTF-8 or UTF-16, with or without a byte-order mark. */
+/**
+ * Reads a file as editors save it: in UTF-8 or UTF-16, with or without a byte-order mark.
+ * @param {string} file
+ */
 function read(file) {
   const bytes = readFileSync(file);
   const encoding =
@@ -35,6 +44,7 @@ function read(file) {
   }
 }
 
+/** @param {string[]} args */
 async function main([backend, pipeline, policy, tests]) {
   const token = process.env.AGENT_WORKLOADS_TOKEN;
   const place = /^[^/]+\/[^/]+\/[^/]+$/.test(pipeline ?? '');
@@ -51,7 +61,9 @@ async function main([backend, pipeline, policy, tests]) {
       tests: tests ? read(tests) : '',
     }),
   });
-  const answer = await response.json().catch(() => ({}));
+  const answer = /** @type {Answer} */ (
+    await response.json().catch(() => ({}))
+  );
   if (!response.ok)
     throw new Error(
       `The portal answered with status ${response.status}: ${
