@@ -18,7 +18,7 @@ test('the portal shows its documents and its API', async ({ rita }) => {
   await open(rita, '/catalog/default/api/agent-workloads/definition');
   await expect(rita.getByText('/gates/decided')).toBeVisible();
   await rita.getByText('/approvals', { exact: true }).click();
-  await expect(
-    rita.getByText('Deploy shop 2.4.0 to production').first(),
-  ).toBeVisible();
+  await expect(rita.locator('rapi-doc textarea:visible')).toHaveValue(
+    /Deploy shop 2.4.0 to production/,
+  );
 });
