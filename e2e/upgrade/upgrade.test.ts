@@ -12,6 +12,7 @@ import { describeChangedValues } from './changedValues/describeChangedValues';
 import { describeCleanedUp } from './cleanedUp/describeCleanedUp';
 import { describeConnectedRuns } from './connectedRuns/describeConnectedRuns';
 import { describeCronRun } from './cronRun/describeCronRun';
+import { describeRoles } from './describeRoles';
 import { describeEmergencyStop } from './emergencyStop/describeEmergencyStop';
 import { expectSameAnswers } from './expectSameAnswers';
 import { describeFailedRuns } from './failedRuns/describeFailedRuns';
@@ -420,3 +421,6 @@ describe.each(RECORDINGS)('the data of %s', file => {
     }
   });
 });
+
+// In this file, because only one product at a time can have the ports of the recordings.
+describeRoles();

@@ -52,42 +52,47 @@ const involvesAdam = ({ owner, requester, gateHistory }: WorkloadDetail) =>
     ),
   ].some(ref => ADAM.includes(ref ?? ''));
 
-// Petra is an administrator, and Rita's team owns the sample environment. Adam has no role there but that of an approver.
-describe.each(RECORDINGS)('the data of %s, without any upgrade step', file => {
-  let product: Product;
-  beforeAll(async () => {
-    product = await startOnRecording(file, { takesUpgradeSteps: false });
-    await refreshGroups(product.people);
-  });
-  afterAll(() => product?.stop());
+/** Petra is an administrator, and Rita's team owns the sample environment. Adam has no role there but that of an approver. */
+export function describeRoles(): void {
+  describe.each(RECORDINGS)(
+    'the data of %s, without any upgrade step',
+    file => {
+      let product: Product;
+      beforeAll(async () => {
+        product = await startOnRecording(file, { takesUpgradeSteps: false });
+        await refreshGroups(product.people);
+      });
+      afterAll(() => product?.stop());
 
-  it("shows an approver exactly the environments' stored runs at whose gates he was asked", async () => {
-    const { adam, petra } = product.people;
-    const expected = [];
-    for (const run of await listHistory(petra))
-      if ((await readAttempts(petra, run)).some(involvesAdam))
-        expected.push(run.uid);
-    const shown = await listHistory(adam);
-    expect(expected).not.toEqual([]);
-    expect(shown.map(({ uid }) => uid)).toEqual(expected);
-    for (const run of shown)
-      expect(await readAttempts(adam, run)).not.toEqual([]);
-  });
+      it("shows an approver exactly the environments' stored runs at whose gates he was asked", async () => {
+        const { adam, petra } = product.people;
+        const expected = [];
+        for (const run of await listHistory(petra))
+          if ((await readAttempts(petra, run)).some(involvesAdam))
+            expected.push(run.uid);
+        const shown = await listHistory(adam);
+        expect(expected).not.toEqual([]);
+        expect(shown.map(({ uid }) => uid)).toEqual(expected);
+        for (const run of shown)
+          expect(await readAttempts(adam, run)).not.toEqual([]);
+      });
 
-  it('lets him approve a gate that was waiting', async () => {
-    const { adam } = product.people;
-    await adam.until('escalated', isWaiting);
-    const selection = {
-      excluded: ['T-1', 'T-2', 'T-3', 'T-4'],
-      answers: { voucher: false },
-    };
-    const { state, message } = await approveUntilEnded(
-      adam,
-      'escalated',
-      selection,
-    );
-    expect(state, message).toBe('Completed');
-  });
+      it('lets him approve a gate that was waiting', async () => {
+        const { adam } = product.people;
+        await adam.until('escalated', isWaiting);
+        const selection = {
+          excluded: ['T-1', 'T-2', 'T-3', 'T-4'],
+          answers: { voucher: false },
+        };
+        const { state, message } = await approveUntilEnded(
+          adam,
+          'escalated',
+          selection,
+        );
+        expect(state, message).toBe('Completed');
+      });
 
-  describeReleasedForm(file, () => product.people);
-});
+      describeReleasedForm(file, () => product.people);
+    },
+  );
+}
