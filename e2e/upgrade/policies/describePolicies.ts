@@ -11,6 +11,8 @@ import {
 } from './story';
 
 const POLL = { timeout: 60_000, interval: 500 };
+/** These policies only deny, and such a policy approves no request. */
+const ONLY_A_REQUEST = ['confidence-unknown'];
 
 async function confirm({ client }: Person, pipeline: string): Promise<void> {
   const { version } = await client.getPolicy(refOf(pipeline));
@@ -24,6 +26,13 @@ const correct = (person: Person, pipeline: string) =>
 export function describePolicies(getPeople: () => People): void {
   const readPolicy = (pipeline: string) =>
     getPeople().petra.client.getPolicy(refOf(pipeline));
+
+  async function listReasonsToWait(pipeline: PolicyPipeline) {
+    const { rita, adam } = getPeople();
+    const { id } = await requestDeployment(rita, pipeline, 'routine', 'new');
+    const { gateHistory } = await adam.client.getWorkload(refOf(id));
+    return gateHistory[0]?.policy?.reasons?.map(({ code }) => code);
+  }
 
   describe.concurrent('a policy for the old engine', () => {
     it.for<[PolicyPipeline, string, typeof confirm]>([
@@ -79,9 +88,7 @@ export function describePolicies(getPeople: () => People): void {
         await resolve(petra, pipeline);
 
         expect(await readPolicy(pipeline)).not.toHaveProperty('upgradeReview');
-        expect(
-          await requestDeployment(rita, pipeline, 'routine', 'new'),
-        ).toMatchObject({ state: 'Approved', by: ['policy'] });
+        expect(await listReasonsToWait(pipeline)).toEqual(ONLY_A_REQUEST);
       },
     );
 
@@ -91,9 +98,7 @@ export function describePolicies(getPeople: () => People): void {
       expect(
         await requestDeployment(rita, pipeline, 'at-night', 'new'),
       ).toMatchObject({ state: 'Rejected', by: ['policy'] });
-      expect(
-        await requestDeployment(rita, pipeline, 'routine', 'new'),
-      ).toMatchObject({ state: 'Approved', by: ['policy'] });
+      expect(await listReasonsToWait(pipeline)).toEqual(ONLY_A_REQUEST);
       expect(await readPolicy(pipeline)).not.toHaveProperty('upgradeReview');
     });
 
