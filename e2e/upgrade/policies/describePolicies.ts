@@ -12,7 +12,7 @@ import {
 
 const POLL = { timeout: 60_000, interval: 500 };
 /** These policies only deny, and such a policy approves no request. */
-const ONLY_A_REQUEST = ['confidence-unknown'];
+const ONLY_A_REQUEST = ['confidence-unknown', 'action-confidence-low'];
 
 async function confirm({ client }: Person, pipeline: string): Promise<void> {
   const { version } = await client.getPolicy(refOf(pipeline));
