@@ -15,9 +15,6 @@ import { stringify } from 'yaml';
 import { ensureHostNode } from '../../scripts/lib/hostNode';
 import { createPortal } from './createPortal';
 
-/** Enough for the download, and for a busy machine. */
-const TIMEOUT_MS = 300_000;
-
 const answerWith = (route: string): Server =>
   createTlsServer({ cert: CERTIFICATE, key: KEY }, (_, response) =>
     response.setHeader('connection', 'close').end(JSON.stringify(route)),
@@ -59,7 +56,7 @@ beforeAll(async () => {
   await writeFile(join(portal, 'ca.pem'), CERTIFICATE);
   originUrl = `https://${await listen(origin)}`;
   proxyUrl = `http://${await listen(proxy)}`;
-}, TIMEOUT_MS);
+});
 
 afterAll(async () => {
   origin.close();
@@ -68,7 +65,7 @@ afterAll(async () => {
 });
 
 // Recent versions of Node.js 24 hide the fault, because they also set the key that undici 8 looks for.
-describe('the packages on Node.js 22', { timeout: TIMEOUT_MS }, () => {
+describe('the packages on Node.js 22', () => {
   const trust = { NODE_EXTRA_CA_CERTS: 'ca.pem' };
 
   it("keep the proxy of the host's fetch", async () => {
