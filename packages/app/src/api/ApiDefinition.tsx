@@ -32,7 +32,6 @@ export const ApiDefinition = () => {
       render-style="view"
       auto-height="true"
       show-header="false"
-      show-info="false"
       allow-try="false"
       allow-authentication="false"
       allow-server-selection="false"
