@@ -1,4 +1,11 @@
-import { cp, readdir, rm, writeFile } from 'node:fs/promises';
+import {
+  cp,
+  readdir,
+  readFile,
+  rm,
+  symlink,
+  writeFile,
+} from 'node:fs/promises';
 import { join } from 'node:path';
 import { ROOT, type Workspace } from './Workspace';
 
@@ -10,11 +17,20 @@ export async function checkTypes(
   const folder = join(host, 'source');
   const plugins = join(workspace.clone, 'plugins');
   await rm(folder, { recursive: true, force: true });
-  for (const plugin of await readdir(plugins))
+  for (const plugin of await readdir(plugins)) {
     for (const part of ['src', 'package.json'])
       await cp(join(plugins, plugin, part), join(folder, plugin, part), {
         recursive: true,
       });
+    // The installed plugin has its own copy of each library of which the host has another version.
+    const { name }: { name: string } = JSON.parse(
+      await readFile(join(plugins, plugin, 'package.json'), 'utf8'),
+    );
+    await symlink(
+      join(host, 'node_modules', name, 'node_modules'),
+      join(folder, plugin, 'node_modules'),
+    );
+  }
   await writeFile(
     join(folder, 'tsconfig.json'),
     JSON.stringify({
