@@ -10,6 +10,12 @@ const CORE_LAYERS =
   'domain runtime config kube admission storage policy execution reconciler api wiring'.split(
     ' ',
   );
+const API = `${CORE}/api`;
+// The folders of the API. Each may import those before it.
+const API_LAYERS =
+  'permissions masking callers targets read artifacts launch control views gates inventory entities rest'.split(
+    ' ',
+  );
 const DOMAIN = `${CORE}/domain`;
 // The folders of the domain. Each may import those before it, and the files beside them.
 const DOMAIN_LAYERS =
@@ -19,15 +25,19 @@ const FEATURE_ORDER =
   'cost pullRequests batches notifications schedules requests budgets policies provisioning network cleanup setup attestation logs mcp emergencyStop externalRuns restore insights retry jobs'.split(
     ' ',
   );
-// A feature that isn't listed could import any other.
-assert.deepEqual(
-  [...FEATURE_ORDER].sort(),
-  readdirSync(`${__dirname}/${FEATURES.slice(1)}`, { withFileTypes: true })
-    .filter(entry => entry.isDirectory())
-    .map(({ name }) => name)
-    .sort(),
-  'FEATURE_ORDER must list every folder of features/',
-);
+// A folder that isn't listed could import any other.
+for (const [name, order, parent] of [
+  ['FEATURE_ORDER', FEATURE_ORDER, FEATURES.slice(1)],
+  ['API_LAYERS', API_LAYERS, API.slice(1)],
+])
+  assert.deepEqual(
+    order.toSorted(),
+    readdirSync(`${__dirname}/${parent}`, { withFileTypes: true })
+      .filter(entry => entry.isDirectory())
+      .map(entry => entry.name)
+      .sort(),
+    `${name} must list every folder of ${parent}`,
+  );
 const COMMON = '^plugins/agent-workloads-common/';
 const NODE = '^plugins/agent-workloads-node/';
 const PAGES = '^plugins/agent-workloads/src';
@@ -173,6 +183,17 @@ module.exports = {
         ],
       },
     })),
+    ...API_LAYERS.map((layer, index) => ({
+      name: `api-layer-${layer}`,
+      comment:
+        'The folders of the API have one direction: API_LAYERS has their order.',
+      severity: 'error',
+      from: { path: `${API}/${layer}/`, pathNot: TESTS },
+      to: {
+        path: `${API}/`,
+        pathNot: `${API}/(${API_LAYERS.slice(0, index + 1).join('|')})/`,
+      },
+    })),
     ...DOMAIN_LAYERS.map((layer, index) => ({
       name: `domain-layer-${layer}`,
       comment:
@@ -224,7 +245,7 @@ module.exports = {
         'domain/workload/seals tells what the portal wrote. Whoever gets a record from there trusts it.',
       severity: 'error',
       from: {
-        path: `${CORE}/(domain|policy|storage/artifacts|api/(gates|artifacts|inventory|permissions|rest))/`,
+        path: `${CORE}/(domain|policy|storage/artifacts|api)/`,
         pathNot: [`${CORE}/domain/workload/seals/`, TESTS],
       },
       to: {

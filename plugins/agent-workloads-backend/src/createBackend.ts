@@ -17,7 +17,7 @@ import { createGateWaker } from './core/reconciler/createGateWaker';
 import { assertEvidenceUnchanged } from './core/api/gates/assertEvidenceUnchanged';
 import { createValidationRouter } from './core/api/rest/validation';
 import { ApproverCredentials } from './core/execution/ApproverCredentials';
-import { WorkloadSignals } from './core/api/workloads/WorkloadSignals';
+import { WorkloadSignals } from './core/api/read/WorkloadSignals';
 import { InventoryEvents } from './core/api/inventory/InventoryEvents';
 import { createRouter } from './core/wiring/createRouter';
 import { readDatabaseMetrics } from './core/reconciler/metrics/readDatabaseMetrics';

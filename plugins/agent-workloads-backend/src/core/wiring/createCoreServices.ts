@@ -5,26 +5,26 @@ import type { Edges } from './edges';
 import { NotificationSender } from './NotificationSender';
 import type { EnvironmentSource } from '../api/inventory/Environments';
 import type { PipelineCheck } from '../api/inventory/PipelineCheck';
-import { LiveSearchValues } from '../api/workloads/LiveSearchValues';
-import { LiveWorkloads } from '../api/workloads/LiveWorkloads';
-import { GroupMembership } from '../api/gates/GroupMembership';
+import { LiveSearchValues } from '../api/read/LiveSearchValues';
+import { LiveWorkloads } from '../api/read/LiveWorkloads';
+import { GroupMembership } from '../api/callers/GroupMembership';
 import { withReadAuthCache } from '../api/permissions/withReadAuthCache';
 import { createPermissions } from '../api/permissions/createPermissions';
 import { RoleResolver } from '../api/permissions/roles/RoleResolver';
-import { loadResources } from '../api/workloads/loadResources';
-import { ApproverValidator } from '../api/workloads/ApproverValidator';
-import { AttemptReader } from '../api/workloads/AttemptReader';
-import { ActiveViewers } from '../api/workloads/ActiveViewers';
+import { loadResources } from '../api/read/loadResources';
+import { ApproverValidator } from '../api/callers/ApproverValidator';
+import { AttemptReader } from '../api/read/AttemptReader';
+import { ActiveViewers } from '../api/callers/ActiveViewers';
 import {
   CallerResolver,
   type CallOptions,
-} from '../api/workloads/CallerResolver';
-import type { ReplacementSource } from '../api/gates/withReplacement';
+} from '../api/callers/CallerResolver';
+import type { ReplacementSource } from '../api/read/withReplacement';
 import { readGateFacts } from '../reconciler/readGateFacts';
 import type { RelatedWorkloadSource } from '../reconciler/relatedWorkloads';
 import type { DefaultsSource } from '../reconciler/findEarlierValues';
-import type { AuthorSource } from '../api/workloads/findAuthors';
-import { lookUpCreator } from '../api/workloads/lookUpCreator';
+import type { AuthorSource } from '../api/callers/findAuthors';
+import { lookUpCreator } from '../api/read/lookUpCreator';
 import { CatalogTargets } from '../api/targets/CatalogTargets';
 import { ArtifactReadCache } from '../api/artifacts/ArtifactReadCache';
 import { describeRemovedCluster, type Clusters } from '../kube/Clusters';
@@ -62,7 +62,7 @@ import { evaluatePolicies } from '../policy/evaluatePolicies';
 import { type StartLimits, createAdmit } from '../admission/admit';
 import { RepairStore } from '../storage/RepairStore';
 import { RetiredPipelineStore } from '../storage/RetiredPipelineStore';
-import { findLabeledUsers } from '../api/workloads/findLabeledUsers';
+import { findLabeledUsers } from '../api/callers/findLabeledUsers';
 
 /** Timeout for one evaluation of a pipeline's own policy. */
 const PIPELINE_POLICY_MS = 3_000;

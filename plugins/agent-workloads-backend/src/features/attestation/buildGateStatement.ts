@@ -6,7 +6,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { GateValues } from '../../core/api/artifacts/showGateValues';
 import type { Revocation } from '../../core/api/gates/findRevocation';
-import { toDecisionView } from '../../core/api/workloads/toGateView';
+import { toDecisionView } from '../../core/api/views/toGateView';
 import type { ActionRecord } from '../../core/domain/actions/actionRecords';
 import type { Proposal } from '../../core/domain/contract/proposal';
 import { canonicalJson, sha256Hex } from '../../core/domain/digest';

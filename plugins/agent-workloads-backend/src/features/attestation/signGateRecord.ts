@@ -15,8 +15,8 @@ import {
 } from '../../core/api/artifacts/readArtifacts';
 import { showGateValues } from '../../core/api/artifacts/showGateValues';
 import { findRevocation } from '../../core/api/gates/findRevocation';
-import { getAttemptMask } from '../../core/api/masking/getAttemptMask';
-import type { AttemptSnapshot } from '../../core/api/workloads/AttemptReader';
+import { getAttemptMask } from '../../core/api/read/getAttemptMask';
+import type { AttemptSnapshot } from '../../core/api/read/AttemptReader';
 import {
   hasQueuedApprovedActions,
   listStartedEarlyActions,

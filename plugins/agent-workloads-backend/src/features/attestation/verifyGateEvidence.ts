@@ -1,6 +1,6 @@
 import { ConflictError } from '@backstage/errors';
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { AttemptSnapshot } from '../../core/api/workloads/AttemptReader';
+import type { AttemptSnapshot } from '../../core/api/read/AttemptReader';
 import type { Proposal } from '../../core/domain/contract/proposal';
 import {
   applyDigestVersion,

@@ -5,7 +5,7 @@ import type {
   StartHold,
   WakeWorkloads,
 } from '../../core/admission/admission';
-import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import type { LiveWorkload } from '../../core/api/read/LiveWorkloads';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { listOwnedWorkflows } from '../../core/reconciler/findRun';
 import { createControllerService } from '../../core/runtime/createControllerService';

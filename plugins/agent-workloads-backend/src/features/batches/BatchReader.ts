@@ -3,9 +3,9 @@ import {
   type AgentWorkload,
   type AgentWorkloadSpec,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { WorkloadIdentity } from '../../core/api/gates/withReplacement';
-import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
-import type { WorkloadSnapshot } from '../../core/api/workloads/WorkloadSnapshot';
+import type { WorkloadIdentity } from '../../core/api/read/withReplacement';
+import type { LiveWorkload } from '../../core/api/read/LiveWorkloads';
+import type { WorkloadSnapshot } from '../../core/api/read/WorkloadSnapshot';
 import { verifyLaunchRequester } from '../../core/domain/workload/seals/launch';
 import { computeSpecDigest } from '../../core/domain/workload/spec';
 import type { CoreServices } from '../../core/wiring/createCoreServices';

@@ -4,8 +4,8 @@ import {
   type ReadOptions,
 } from '../../core/api/artifacts/readArtifacts';
 import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
-import { loadAttempt } from '../../core/api/workloads/readWorkloads';
-import type { WorkloadSnapshot } from '../../core/api/workloads/WorkloadSnapshot';
+import { loadAttempt } from '../../core/api/views/readWorkloads';
+import type { WorkloadSnapshot } from '../../core/api/read/WorkloadSnapshot';
 import { getErrorMessage } from '../../core/domain/text';
 import { RunFiles } from '../../core/storage/runFiles/RunFiles';
 import { toArchivedRun } from '../../core/storage/runFiles/storedRun';

@@ -9,11 +9,11 @@ import type { WorkloadResource } from '../../core/api/permissions/resource';
 import {
   describeLaunch,
   findLaunchRefusal,
-} from '../../core/api/workloads/assertLauncher';
+} from '../../core/api/callers/assertLauncher';
 import {
   VIEW_PERMISSIONS,
   type CallerWith,
-} from '../../core/api/workloads/CallerResolver';
+} from '../../core/api/callers/CallerResolver';
 import type { CallContext } from '../../core/wiring/createCoreServices';
 import type { BatchReader, TargetProgress } from './BatchReader';
 import type { BatchRecord } from './BatchStore';

@@ -3,8 +3,8 @@ import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common
 import {
   runWorkloadAgain,
   stopWorkload,
-} from '../../core/api/workloads/controlWorkload';
-import { launchWorkload } from '../../core/api/workloads/launchWorkload';
+} from '../../core/api/control/controlWorkload';
+import { launchWorkload } from '../../core/api/launch/launchWorkload';
 import { FALLBACK_GATE_SECONDS } from '../../core/domain/pipeline/gateSeconds';
 import { normalizeTargetRef } from '../../core/domain/pipeline/target';
 import { getErrorMessage, truncate } from '../../core/domain/text';

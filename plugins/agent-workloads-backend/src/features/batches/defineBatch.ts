@@ -3,7 +3,7 @@ import {
   ANNOTATIONS,
   type BatchRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { generateWorkloadName } from '../../core/api/workloads/buildLaunchSpec';
+import { generateWorkloadName } from '../../core/api/launch/buildLaunchSpec';
 import type { WorkflowTemplate } from '../../core/domain/argo/types';
 import { sha256Hex } from '../../core/domain/digest';
 import { listTemplateParameters } from '../../core/domain/pipeline/connected/templateParameters';

@@ -1,5 +1,5 @@
 import type { BatchTarget } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { WorkloadSnapshot } from '../../core/api/workloads/WorkloadSnapshot';
+import type { WorkloadSnapshot } from '../../core/api/read/WorkloadSnapshot';
 import { CATALOG_UNAVAILABLE } from '../../core/reconciler/resolveTarget';
 import type { TargetRecord } from './BatchStore';
 

@@ -9,11 +9,11 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { BackstageUserPrincipal } from '@backstage/backend-plugin-api';
 import type { HttpCaller } from '../../core/api/rest/handlers';
-import type { WorkloadSnapshot } from '../../core/api/workloads/WorkloadSnapshot';
+import type { WorkloadSnapshot } from '../../core/api/read/WorkloadSnapshot';
 import {
   toWorkloadSummary,
   truncateObjective,
-} from '../../core/api/workloads/workloadViews';
+} from '../../core/api/views/workloadViews';
 import { mapLimited } from '../../core/storage/runFiles/mapLimited';
 import type { CallContext } from '../../core/wiring/createCoreServices';
 import { toPullRequestView, type WorkloadPullRequest } from '../pullRequests';

@@ -3,7 +3,7 @@ import {
   agentWorkloadReadPermission,
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { toArchivedResource } from '../../core/api/workloads/WorkloadSnapshot';
+import { toArchivedResource } from '../../core/api/read/WorkloadSnapshot';
 import type { RelatedWorkload } from '../../core/reconciler/relatedWorkloads';
 import type { BatchReader, TargetStatus } from './BatchReader';
 import type { BatchRecord, BatchStore, TargetRecord } from './BatchStore';

@@ -1,5 +1,5 @@
 import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { recordLaunchKey } from '../../core/api/workloads/recordLaunchKey';
+import { recordLaunchKey } from '../../core/api/launch/recordLaunchKey';
 import { isExternalRun } from '../../core/domain/workload/externalRun';
 import { verifyLaunchRequester } from '../../core/domain/workload/seals/launch';
 import { verifyScheduledBy } from '../../core/domain/workload/seals/scheduledBy';

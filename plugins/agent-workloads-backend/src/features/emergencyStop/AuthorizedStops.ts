@@ -28,10 +28,10 @@ import {
   VIEW_PERMISSIONS,
   type Caller,
   type CallOptions,
-} from '../../core/api/workloads/CallerResolver';
-import { paginateRows } from '../../core/api/workloads/paginateRows';
-import { queryLiveWorkloads } from '../../core/api/workloads/queryLiveWorkloads';
-import { toWorkloadSummary } from '../../core/api/workloads/workloadViews';
+} from '../../core/api/callers/CallerResolver';
+import { paginateRows } from '../../core/api/read/paginateRows';
+import { queryLiveWorkloads } from '../../core/api/views/queryLiveWorkloads';
+import { toWorkloadSummary } from '../../core/api/views/workloadViews';
 import { canonicalJson } from '../../core/domain/digest';
 import { describeReadOnly } from '../../core/domain/pipeline/connected/readOnly';
 import type { StoredStop } from '../../core/domain/workload/storedStops';

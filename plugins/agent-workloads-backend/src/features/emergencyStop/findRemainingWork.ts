@@ -1,8 +1,8 @@
 import type { EmergencyStop } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ForwardedError } from '@backstage/errors';
 import type { WorkloadResource } from '../../core/api/permissions/resource';
-import { getWorkflowOperation } from '../../core/api/workloads/buildRunControls';
-import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import { getWorkflowOperation } from '../../core/api/control/buildRunControls';
+import type { LiveWorkload } from '../../core/api/read/LiveWorkloads';
 import { describeReadOnly } from '../../core/domain/pipeline/connected/readOnly';
 import { getErrorMessage, truncate } from '../../core/domain/text';
 import { isExternalRun } from '../../core/domain/workload/externalRun';

@@ -4,8 +4,8 @@ import type {
   RevocationResult,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
-import { revokeApprovals } from '../../core/api/workloads/controlWorkload';
-import { truncateObjective } from '../../core/api/workloads/workloadViews';
+import { revokeApprovals } from '../../core/api/control/controlWorkload';
+import { truncateObjective } from '../../core/api/views/workloadViews';
 import type { StoredStop } from '../../core/domain/workload/storedStops';
 import { decodeCursor, encodeCursor } from '../../core/storage/history/cursor';
 import { applyFilter } from '../../core/storage/history/filterSql';

@@ -1,4 +1,4 @@
-import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import type { LiveWorkload } from '../../core/api/read/LiveWorkloads';
 import { listTimedWaits } from '../../core/domain/argo/nodes/listTimedWaits';
 import { readNodes } from '../../core/domain/argo/nodes/nodes';
 

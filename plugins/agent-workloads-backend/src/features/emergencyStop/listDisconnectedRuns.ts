@@ -1,4 +1,4 @@
-import { toArchivedResource } from '../../core/api/workloads/WorkloadSnapshot';
+import { toArchivedResource } from '../../core/api/read/WorkloadSnapshot';
 import type { WorkloadResource } from '../../core/api/permissions/resource';
 import { isExternalRun } from '../../core/domain/workload/externalRun';
 import type { StoredStop } from '../../core/domain/workload/storedStops';

@@ -1,4 +1,4 @@
-import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import type { LiveWorkload } from '../../core/api/read/LiveWorkloads';
 import { isExternalRun } from '../../core/domain/workload/externalRun';
 import { buildShutdownPatch } from '../../core/kube/stopWorkflow';
 import { mapLimited } from '../../core/storage/runFiles/mapLimited';

@@ -1,4 +1,4 @@
-import { findLabeledUsers } from '../../core/api/workloads/findLabeledUsers';
+import { findLabeledUsers } from '../../core/api/callers/findLabeledUsers';
 import type { Workflow } from '../../core/domain/argo/types';
 import type { Connection } from '../../core/domain/pipeline/connected/Connection';
 import { listCreatorValues } from '../../core/domain/run/creatorLabels';

@@ -4,7 +4,7 @@ import {
   type WorkloadResource,
 } from '../../core/api/permissions/resource';
 import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
-import { paginateRows } from '../../core/api/workloads/paginateRows';
+import { paginateRows } from '../../core/api/read/paginateRows';
 import type { CronWorkflow } from '../../core/domain/argo/cronWorkflow';
 import { assessJob } from '../../core/domain/job/assessJob';
 import {

@@ -1,4 +1,4 @@
-import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import type { LiveWorkload } from '../../core/api/read/LiveWorkloads';
 import { MIN_STUCK_MS } from '../../core/domain/job/findStuckRun';
 import {
   formatJobKey,

@@ -1,7 +1,7 @@
 import type { JobView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { WorkloadResource } from '../../core/api/permissions/resource';
-import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
-import { truncateObjective } from '../../core/api/workloads/workloadViews';
+import type { LiveWorkload } from '../../core/api/read/LiveWorkloads';
+import { truncateObjective } from '../../core/api/views/workloadViews';
 import {
   listCronSchedules,
   type CronWorkflow,

@@ -1,7 +1,7 @@
 import type { CronWorkflowView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { createRunMask } from '../../core/api/masking/createRunMask';
 import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
-import { maskRunParameters } from '../../core/api/workloads/showParameters';
+import { maskRunParameters } from '../../core/api/views/showParameters';
 import type { Workflow } from '../../core/domain/argo/types';
 import { withoutMalformedFields } from '../../core/domain/argo/withoutMalformedFields';
 import { isRecord } from '../../core/domain/isRecord';

@@ -4,7 +4,7 @@ import {
   type JobView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
-import { toArchivedResource } from '../../core/api/workloads/WorkloadSnapshot';
+import { toArchivedResource } from '../../core/api/read/WorkloadSnapshot';
 import {
   listCronTimes,
   type CronWorkflow,

@@ -3,7 +3,7 @@ import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermis
 import {
   LAST_RUNS,
   mergeLastRuns,
-} from '../../core/api/workloads/listPipelineActivity';
+} from '../../core/api/inventory/listPipelineActivity';
 import { isScheduledRunName } from '../../core/domain/workload/launch/scheduledNames';
 import type {
   History,

@@ -1,4 +1,4 @@
-import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import type { LiveWorkload } from '../../core/api/read/LiveWorkloads';
 import { getRunDeadline } from '../../core/domain/argo/effectiveSpec';
 import { readNodes } from '../../core/domain/argo/nodes/nodes';
 import type { Workflow } from '../../core/domain/argo/types';

@@ -1,7 +1,7 @@
 import type { RunEvent } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError } from '@backstage/errors';
 import type { AttemptRef } from '../../core/api/artifacts/readArtifacts';
-import { getAttemptMask } from '../../core/api/masking/getAttemptMask';
+import { getAttemptMask } from '../../core/api/read/getAttemptMask';
 import {
   CONTENT_PERMISSIONS,
   getDisclosure,
@@ -9,8 +9,8 @@ import {
 import { maskSentence } from '../../core/api/masking/maskValues';
 import { redactEvent } from '../../core/api/masking/redactViews';
 import type { HttpCaller } from '../../core/api/rest/handlers';
-import type { AttemptSnapshot } from '../../core/api/workloads/AttemptReader';
-import { loadAttempt } from '../../core/api/workloads/readWorkloads';
+import type { AttemptSnapshot } from '../../core/api/read/AttemptReader';
+import { loadAttempt } from '../../core/api/views/readWorkloads';
 import { getLastEventTime } from '../../core/domain/argo/pods/KubeEvent';
 import { buildRunEvents } from '../../core/domain/run/buildRunEvents';
 import { maskLoopItems } from '../../core/domain/run/masking/loopItems';

@@ -15,9 +15,9 @@ import type {
   ArtifactStore,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import type { AttemptRef } from '../../core/api/artifacts/readArtifacts';
-import { getLogMask } from '../../core/api/masking/getAttemptMask';
-import type { AttemptSnapshot } from '../../core/api/workloads/AttemptReader';
-import { loadAttempt } from '../../core/api/workloads/readWorkloads';
+import { getLogMask } from '../../core/api/read/getAttemptMask';
+import type { AttemptSnapshot } from '../../core/api/read/AttemptReader';
+import { loadAttempt } from '../../core/api/views/readWorkloads';
 import { readNodes } from '../../core/domain/argo/nodes/nodes';
 import { isInFolder } from '../../core/domain/run/RunArtifact';
 import { findTry, type StepTry } from '../../core/domain/run/stepLog';

@@ -2,8 +2,8 @@ import type { WorkloadDetail } from '@agent-workloads/backstage-plugin-agent-wor
 import { findInventoryGaps } from '../../core/api/inventory/cacheGaps';
 import { summarizeGaps } from '../../core/api/inventory/patternGaps';
 import { listEnvironments } from '../../core/api/inventory/Environments';
-import { launchWorkload } from '../../core/api/workloads/launchWorkload';
-import { getWorkload } from '../../core/api/workloads/readWorkloads';
+import { launchWorkload } from '../../core/api/launch/launchWorkload';
+import { getWorkload } from '../../core/api/views/readWorkloads';
 import { FALLBACK_GATE_SECONDS } from '../../core/domain/pipeline/gateSeconds';
 import { findPipelineTemplate } from '../../core/kube/templates';
 import { withAuditEvent } from '../../core/runtime/audited';

@@ -1,6 +1,6 @@
 import type { PipelineCaller } from '../../core/api/inventory/findPipelines';
 import type { Connection } from '../../core/domain/pipeline/connected/Connection';
-import { findLaunchRefusal } from '../../core/api/workloads/assertLauncher';
+import { findLaunchRefusal } from '../../core/api/callers/assertLauncher';
 import type { Roles } from '../../core/api/permissions/roles/Roles';
 import { hasAllWords, toSearchWords } from '../../core/domain/searchWords';
 import type { ClusterStore } from '../../core/kube/ClusterStore';

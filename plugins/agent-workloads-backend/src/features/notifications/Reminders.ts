@@ -5,8 +5,8 @@ import {
   assertPerson,
   type CallOptions,
   VIEW_PERMISSIONS,
-} from '../../core/api/workloads/CallerResolver';
-import { describeGateStep } from '../../core/api/workloads/describeGateStep';
+} from '../../core/api/callers/CallerResolver';
+import { describeGateStep } from '../../core/api/views/describeGateStep';
 import { getCurrentApprovers } from '../../core/domain/gate/deadlines';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import type { BatchReader } from '../batches';

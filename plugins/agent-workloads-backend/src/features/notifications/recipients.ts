@@ -1,6 +1,6 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { GroupMembership } from '../../core/api/gates/GroupMembership';
-import { getViewerPermissions } from '../../core/api/gates/viewer';
+import type { GroupMembership } from '../../core/api/callers/GroupMembership';
+import { getViewerPermissions } from '../../core/api/callers/viewer';
 import { findPipelineOwner } from '../../core/api/inventory/findPipelineOwner';
 import { mayApprove } from '../../core/domain/gate/authors';
 import { getCurrentApprovers } from '../../core/domain/gate/deadlines';

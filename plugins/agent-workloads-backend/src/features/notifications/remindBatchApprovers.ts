@@ -1,6 +1,6 @@
 import { NotAllowedError } from '@backstage/errors';
 import type { RequestResult } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { assertPerson } from '../../core/api/workloads/CallerResolver';
+import { assertPerson } from '../../core/api/callers/CallerResolver';
 import {
   getCurrentApprovers,
   getCurrentDeadline,

@@ -9,7 +9,7 @@ import {
   isAllowedIn,
 } from '../../core/api/permissions/NamespacePermissions';
 import type { AuthorizeOptions } from '../../core/api/permissions/authorizeBatch';
-import type { CallOptions } from '../../core/api/workloads/CallerResolver';
+import type { CallOptions } from '../../core/api/callers/CallerResolver';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { requireEnvironment } from '../../core/kube/namespaces/requireNamespace';

@@ -3,7 +3,7 @@ import type {
   PipelinePolicy,
   PolicyDraft,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { assertInteractive } from '../../core/api/workloads/CallerResolver';
+import { assertInteractive } from '../../core/api/callers/CallerResolver';
 import { computeDigest } from '../../core/domain/digest';
 import { hideGates } from '../../core/domain/gate/unconfirmedPolicy';
 import {

@@ -5,7 +5,7 @@ import {
   type RuleOffer,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError } from '@backstage/errors';
-import { assertInteractive } from '../../core/api/workloads/CallerResolver';
+import { assertInteractive } from '../../core/api/callers/CallerResolver';
 import { computeDigest } from '../../core/domain/digest';
 import { withAuditEvent } from '../../core/runtime/audited';
 import type {

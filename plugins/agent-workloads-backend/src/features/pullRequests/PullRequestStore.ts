@@ -1,7 +1,7 @@
 import type { PullRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
 import type { WorkloadResource } from '../../core/api/permissions/resource';
-import { truncateObjective } from '../../core/api/workloads/workloadViews';
+import { truncateObjective } from '../../core/api/views/workloadViews';
 import { sha256Hex } from '../../core/domain/digest';
 import { toLocalDay } from '../../core/domain/rules/days';
 import {

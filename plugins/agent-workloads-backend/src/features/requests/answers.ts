@@ -12,15 +12,12 @@ import {
   type ReadOptions,
 } from '../../core/api/artifacts/readArtifacts';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
-import type { AttemptSnapshot } from '../../core/api/workloads/AttemptReader';
+import type { AttemptSnapshot } from '../../core/api/read/AttemptReader';
 import {
   revokeApprovals,
   withdrawWorkload,
-} from '../../core/api/workloads/controlWorkload';
-import {
-  getWorkload,
-  loadAttempt,
-} from '../../core/api/workloads/readWorkloads';
+} from '../../core/api/control/controlWorkload';
+import { getWorkload, loadAttempt } from '../../core/api/views/readWorkloads';
 import type { Dossier } from '../../core/domain/gate/dossier';
 import {
   haveSameProposal,

@@ -12,14 +12,14 @@ import {
 import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import { ConflictError, InputError, NotAllowedError } from '@backstage/errors';
 import { NotAdmittedError } from '../../core/admission/admission';
-import { computeLaunchId } from '../../core/api/workloads/buildLaunchSpec';
-import type { Person } from '../../core/api/workloads/CallerResolver';
-import { createWorkload } from '../../core/api/workloads/createWorkload';
+import { computeLaunchId } from '../../core/api/launch/buildLaunchSpec';
+import type { Person } from '../../core/api/callers/CallerResolver';
+import { createWorkload } from '../../core/api/launch/createWorkload';
 import {
   type PreparedLaunch,
   prepareLaunch,
-} from '../../core/api/workloads/prepareLaunch';
-import { assertNoProblems } from '../../core/api/workloads/validateRunStart';
+} from '../../core/api/launch/prepareLaunch';
+import { assertNoProblems } from '../../core/api/launch/validateRunStart';
 import { listReadsUserWarnings } from '../../core/domain/actions/actionDescriptors';
 import {
   buildRequestContent,

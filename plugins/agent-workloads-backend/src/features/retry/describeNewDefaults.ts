@@ -1,6 +1,6 @@
 import { agentWorkloadArtifactReadPermission } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
-import { showParameterChanges } from '../../core/api/workloads/showParameters';
+import type { LiveWorkload } from '../../core/api/read/LiveWorkloads';
+import { showParameterChanges } from '../../core/api/views/showParameters';
 import { truncate } from '../../core/domain/text';
 import type { AttemptRecord } from '../../core/storage/history/records';
 import type { CallContext } from '../../core/wiring/createCoreServices';

@@ -10,8 +10,8 @@ import {
   parseObjectRefParams,
   parseWorkloadParams,
 } from '../../core/api/rest/requestParams';
-import { runWorkloadAgain } from '../../core/api/workloads/controlWorkload';
-import { previewRunAgain } from '../../core/api/workloads/previewRunAgain';
+import { runWorkloadAgain } from '../../core/api/control/controlWorkload';
+import { previewRunAgain } from '../../core/api/gates/previewRunAgain';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { findOutsideRun } from './operators/OutsideRun';

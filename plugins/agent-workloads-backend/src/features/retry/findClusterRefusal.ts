@@ -1,4 +1,4 @@
-import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import type { LiveWorkload } from '../../core/api/read/LiveWorkloads';
 import type { Workflow } from '../../core/domain/argo/types';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 

@@ -2,7 +2,7 @@ import {
   isFinalPhase,
   LABELS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import type { LiveWorkload } from '../../core/api/read/LiveWorkloads';
 import { findFailureHandler } from '../../core/domain/argo/nodes/findFailureHandler';
 import { readNodes } from '../../core/domain/argo/nodes/nodes';
 import {

@@ -1,6 +1,6 @@
 /* eslint jest/expect-expect: ["warn", { "assertFunctionNames": ["expect", "expectText"] }] */
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
+import type { LiveWorkload } from '../../core/api/read/LiveWorkloads';
 import type {
   ArgoNode,
   Workflow,

@@ -1,4 +1,4 @@
-import { findLaunchRefusal } from '../../core/api/workloads/assertLauncher';
+import { findLaunchRefusal } from '../../core/api/callers/assertLauncher';
 import { listLaunchers } from '../../core/domain/pipeline/connected/launchers';
 import type { NamespaceScope } from '../../core/api/permissions/roles/Roles';
 import type { CoreServices } from '../../core/wiring/createCoreServices';

@@ -12,19 +12,19 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
 import { findTimingProblem } from './planSchedule';
-import { isOutsideEnvironment } from '../../core/api/masking/getAttemptMask';
+import { isOutsideEnvironment } from '../../core/api/read/getAttemptMask';
 import { keepHiddenValues } from '../../core/api/masking/maskParameters';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
 import {
   computeLaunchId,
   generateWorkloadName,
-} from '../../core/api/workloads/buildLaunchSpec';
-import type { Person } from '../../core/api/workloads/CallerResolver';
+} from '../../core/api/launch/buildLaunchSpec';
+import type { Person } from '../../core/api/callers/CallerResolver';
 import {
   prepareLaunch,
   type PreparedLaunch,
-} from '../../core/api/workloads/prepareLaunch';
-import { assertNoProblems } from '../../core/api/workloads/validateRunStart';
+} from '../../core/api/launch/prepareLaunch';
+import { assertNoProblems } from '../../core/api/launch/validateRunStart';
 import {
   completeSentSpec,
   listRepeatedSpecs,

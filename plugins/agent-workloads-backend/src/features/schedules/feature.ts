@@ -8,8 +8,8 @@ import {
   getValidatedQuery,
   parseObjectRefParams,
 } from '../../core/api/rest/requestParams';
-import type { CallOptions } from '../../core/api/workloads/CallerResolver';
-import { describeLaunched } from '../../core/api/workloads/readWorkloads';
+import type { CallOptions } from '../../core/api/callers/CallerResolver';
+import { describeLaunched } from '../../core/api/views/readWorkloads';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { listSchedules, describeSchedule, getSchedule } from './queries';

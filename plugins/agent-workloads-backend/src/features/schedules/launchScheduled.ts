@@ -6,11 +6,11 @@ import {
   type AgentWorkloadSchedule,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ForwardedError, InputError } from '@backstage/errors';
-import { createWorkload } from '../../core/api/workloads/createWorkload';
+import { createWorkload } from '../../core/api/launch/createWorkload';
 import {
   assertNoProblems,
   validateRunStart,
-} from '../../core/api/workloads/validateRunStart';
+} from '../../core/api/launch/validateRunStart';
 import type { NewCondition } from '../../core/domain/workload/conditions';
 import { getScheduledTime } from '../../core/domain/workload/launch/scheduledNames';
 import {

@@ -19,8 +19,8 @@ import {
   type WorkloadRef,
 } from '../../core/api/permissions/resource';
 import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
-import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
-import { paginateRows } from '../../core/api/workloads/paginateRows';
+import type { LiveWorkload } from '../../core/api/read/LiveWorkloads';
+import { paginateRows } from '../../core/api/read/paginateRows';
 import { getScheduledTime } from '../../core/domain/workload/launch/scheduledNames';
 import { getClusterOrThrow, type Clusters } from '../../core/kube/Clusters';
 import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';

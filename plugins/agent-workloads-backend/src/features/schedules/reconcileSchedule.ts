@@ -3,7 +3,7 @@ import type {
   AgentWorkloadSchedule,
   AgentWorkloadScheduleStatus,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { recordLaunchKey } from '../../core/api/workloads/recordLaunchKey';
+import { recordLaunchKey } from '../../core/api/launch/recordLaunchKey';
 import { canonicalJson } from '../../core/domain/digest';
 import { toKubeTimestamp } from '../../core/domain/time';
 import { withCondition } from '../../core/domain/workload/conditions';

@@ -16,7 +16,7 @@ import {
   aScheduled,
   aTemplate,
 } from '../../testUtils';
-import { recordLaunchKey } from '../../core/api/workloads/recordLaunchKey';
+import { recordLaunchKey } from '../../core/api/launch/recordLaunchKey';
 import { applySpecDefaults } from '../../core/domain/workload/spec';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 

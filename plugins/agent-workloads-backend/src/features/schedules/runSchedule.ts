@@ -9,8 +9,8 @@ import {
 import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
 import { isRunning } from './planSchedule';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
-import { computeLaunchId } from '../../core/api/workloads/buildLaunchSpec';
-import type { LaunchedWorkload } from '../../core/api/workloads/launchWorkload';
+import { computeLaunchId } from '../../core/api/launch/buildLaunchSpec';
+import type { LaunchedWorkload } from '../../core/api/launch/launchWorkload';
 import { toKubeTimestamp } from '../../core/domain/time';
 import {
   getNextMinute,

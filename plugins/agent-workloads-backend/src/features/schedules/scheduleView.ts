@@ -4,7 +4,7 @@ import {
   type ScheduleView,
   writeYaml,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { isOutsideEnvironment } from '../../core/api/masking/getAttemptMask';
+import { isOutsideEnvironment } from '../../core/api/read/getAttemptMask';
 import {
   getDisclosure,
   type ContentAccess,
@@ -15,10 +15,10 @@ import {
   toResourceRef,
   toResourceView,
 } from '../../core/api/permissions/resource';
-import type { PipelineTitleLookup } from '../../core/api/workloads/collectFilterValues';
-import type { LiveWorkload } from '../../core/api/workloads/LiveWorkloads';
-import { summarizeRunWait } from '../../core/api/workloads/showRunWait';
-import { truncateObjective } from '../../core/api/workloads/workloadViews';
+import type { PipelineTitleLookup } from '../../core/api/read/collectFilterValues';
+import type { LiveWorkload } from '../../core/api/read/LiveWorkloads';
+import { summarizeRunWait } from '../../core/api/read/showRunWait';
+import { truncateObjective } from '../../core/api/views/workloadViews';
 import { toKubeTimestamp } from '../../core/domain/time';
 import type { RunResult } from '../../core/storage/history/History';
 import { findScheduleOwner } from '../notifications';

@@ -1,6 +1,6 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isCatalogRef } from '../../core/api/permissions/roles/isCatalogRef';
-import { listRefProblems } from '../../core/api/workloads/ApproverValidator';
+import { listRefProblems } from '../../core/api/callers/ApproverValidator';
 import {
   EVERY_USER,
   isService,

@@ -1,5 +1,5 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { Person } from '../../core/api/workloads/CallerResolver';
+import type { Person } from '../../core/api/callers/CallerResolver';
 import type { ApprovalsConfig } from '../../core/config/approvalsConfig';
 import { findQuorumWarning } from '../../core/domain/gate/quorumWarnings';
 import type { ApprovalFloor } from '../../core/domain/pipeline/floor';

@@ -3,7 +3,7 @@ import {
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { computeConnectionTerms } from '../../core/api/inventory/toConnectedPipelineView';
-import { listRefProblems } from '../../core/api/workloads/ApproverValidator';
+import { listRefProblems } from '../../core/api/callers/ApproverValidator';
 import type { Connection } from '../../core/domain/pipeline/connected/Connection';
 import { getErrorMessage } from '../../core/domain/text';
 import type { ApiServerFetch } from '../../core/kube/ApiServerFetch';

@@ -1,5 +1,5 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { listRefProblems } from '../../core/api/workloads/ApproverValidator';
+import { listRefProblems } from '../../core/api/callers/ApproverValidator';
 import type { Connection } from '../../core/domain/pipeline/connected/Connection';
 import {
   EVERY_USER,

@@ -8,7 +8,7 @@ import {
 import { listVisibleNamespaces } from '../../core/api/inventory/cacheGaps';
 import { checkOwnersAndApprovers } from '../../core/api/inventory/checkOwnersAndApprovers';
 import type { AllowedNamespaces } from '../../core/api/permissions/NamespacePermissions';
-import type { Person } from '../../core/api/workloads/CallerResolver';
+import type { Person } from '../../core/api/callers/CallerResolver';
 import { getErrorMessage } from '../../core/domain/text';
 import type { ClusterObjects } from '../../core/kube/ClusterObjects';
 import type { ClusterStore } from '../../core/kube/ClusterStore';

@@ -1,7 +1,7 @@
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { DIGEST_VERSION, type StoredFile } from '../../domain/gate/evidence';
 import { readStepFiles } from '../../storage/runFiles/readStepFiles';
-import type { AttemptSnapshot } from '../workloads/AttemptReader';
+import type { AttemptSnapshot } from '../read/AttemptReader';
 import { guessContentType } from './contentTypes';
 import { isInFolder, type RunArtifact } from '../../domain/run/RunArtifact';
 

@@ -1,5 +1,5 @@
 import type { ArtifactView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { AttemptSnapshot } from '../workloads/AttemptReader';
+import type { AttemptSnapshot } from '../read/AttemptReader';
 
 const SHARED_KEY =
   "Its key doesn't name this run, so a later run may have replaced it.";

@@ -19,8 +19,8 @@ import type { AllowedWorkloads } from '../permissions/WorkloadPermissions';
 import { mapLimited } from '../../storage/runFiles/mapLimited';
 import { RunFiles } from '../../storage/runFiles/RunFiles';
 import { toStoredRun } from '../../storage/runFiles/storedRun';
-import type { AttemptSnapshot } from '../workloads/AttemptReader';
-import { loadAttempt } from '../workloads/readWorkloads';
+import type { AttemptSnapshot } from '../read/AttemptReader';
+import { loadAttempt } from '../views/readWorkloads';
 import { parseRange, type ByteRange } from './byteRange';
 import {
   getServeOptions,
@@ -49,7 +49,7 @@ import { addPackedFiles } from './addPackedFiles';
 import { noteSharedKeys } from './noteSharedKeys';
 import { isArchive, readArchive, type ArchiveContents } from './readArchive';
 import { toArtifactView } from './toArtifactView';
-import { getAttemptMask, withMaskedSteps } from '../masking/getAttemptMask';
+import { getAttemptMask, withMaskedSteps } from '../read/getAttemptMask';
 import { maskFile } from './maskFile';
 import { RUN_KINDS } from '../../domain/run/runKind';
 

@@ -16,9 +16,9 @@ import {
   MAX_GATE_ARTIFACTS,
   sortNearestFirst,
 } from '../../storage/runFiles/listNearestFiles';
-import { getAttemptMask } from '../masking/getAttemptMask';
+import { getAttemptMask } from '../read/getAttemptMask';
 import { maskSuspend, type TextMask } from '../masking/maskValues';
-import type { AttemptSnapshot } from '../workloads/AttemptReader';
+import type { AttemptSnapshot } from '../read/AttemptReader';
 import { describeUnreadArtifact } from './describeUnreadArtifact';
 import { previewArtifacts } from './previewArtifacts';
 import { getRunFiles, type ReadContext } from './readArtifacts';

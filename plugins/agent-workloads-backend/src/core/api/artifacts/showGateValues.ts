@@ -10,7 +10,7 @@ import {
 import { sortNearestFirst } from '../../storage/runFiles/listNearestFiles';
 import { trimAfterCut, trimBeforeCut } from '../masking/cutEdges';
 import type { TextMask } from '../masking/maskValues';
-import type { AttemptSnapshot } from '../workloads/AttemptReader';
+import type { AttemptSnapshot } from '../read/AttemptReader';
 import { isStartGate } from '../../domain/run/start/startGateId';
 
 export type GateContext = NonNullable<GateDossier['context']>;

@@ -4,7 +4,7 @@ import {
   listBoundFiles,
 } from '../../storage/runFiles/boundFiles';
 import type { RunFiles } from '../../storage/runFiles/RunFiles';
-import type { AttemptSnapshot } from '../workloads/AttemptReader';
+import type { AttemptSnapshot } from '../read/AttemptReader';
 import type { BrowsableFile } from './listBrowsableFiles';
 
 const PROPOSAL_CHANGED =

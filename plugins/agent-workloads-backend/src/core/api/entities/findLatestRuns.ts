@@ -1,14 +1,11 @@
 import type { ListWorkloadsQuery } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { AttemptRecord } from '../../storage/history/History';
 import type { CoreServices } from '../../wiring/createCoreServices';
-import { buildArchiveQuery } from '../workloads/buildArchiveQuery';
-import type { CronRuns } from '../workloads/countCronRuns';
-import { queryLiveWorkloads } from '../workloads/queryLiveWorkloads';
-import type { WorkloadSnapshot } from '../workloads/WorkloadSnapshot';
-import {
-  countDecidableGates,
-  type ViewContext,
-} from '../workloads/workloadViews';
+import { buildArchiveQuery } from '../views/buildArchiveQuery';
+import type { CronRuns } from '../views/countCronRuns';
+import { queryLiveWorkloads } from '../views/queryLiveWorkloads';
+import type { WorkloadSnapshot } from '../read/WorkloadSnapshot';
+import { countDecidableGates, type ViewContext } from '../views/workloadViews';
 import type { EntityScope, Place } from './entityScope';
 import { listArchivedInPlaces } from './listArchivedInPlaces';
 

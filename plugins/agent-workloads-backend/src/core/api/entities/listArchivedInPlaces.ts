@@ -3,8 +3,8 @@ import type {
   History,
   RunResult,
 } from '../../storage/history/History';
-import { buildArchiveQuery } from '../workloads/buildArchiveQuery';
-import type { Caller } from '../workloads/CallerResolver';
+import { buildArchiveQuery } from '../views/buildArchiveQuery';
+import type { Caller } from '../callers/CallerResolver';
 import type { Place } from './entityScope';
 
 /** Each has its own subquery, and databases limit the size of a statement. */

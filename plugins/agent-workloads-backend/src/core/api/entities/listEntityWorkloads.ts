@@ -4,12 +4,9 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { CallContext } from '../../wiring/createCoreServices';
 import { findPipelines } from '../inventory/findPipelines';
-import { listRowValues } from '../workloads/listRowValues';
-import {
-  buildViewContext,
-  VALUE_PERMISSIONS,
-} from '../workloads/readWorkloads';
-import { toWorkloadSummary } from '../workloads/workloadViews';
+import { listRowValues } from '../views/listRowValues';
+import { buildViewContext, VALUE_PERMISSIONS } from '../views/readWorkloads';
+import { toWorkloadSummary } from '../views/workloadViews';
 import { getEntityScope } from './entityScope';
 import { findChangePipeline } from './findChangePipeline';
 import { findEntityGaps } from './findEntityGaps';

@@ -10,14 +10,11 @@ import { listTermChanges } from '../../domain/gate/listTermChanges';
 import { restoreRevision } from '../../domain/workload/gates/restoreRevision';
 import { applySpecDefaults } from '../../domain/workload/spec';
 import { readRun } from '../../reconciler/findRun';
-import { limitToConnection } from '../artifacts/limitToConnection';
+import { limitToConnection } from '../read/limitToConnection';
 import { getRunFiles, type ReadContext } from '../artifacts/readArtifacts';
-import {
-  assertMembershipKnown,
-  type Person,
-} from '../workloads/CallerResolver';
-import type { LiveWorkload } from '../workloads/LiveWorkloads';
-import { getViewerPermissions, type Viewer } from './viewer';
+import { assertMembershipKnown, type Person } from '../callers/CallerResolver';
+import type { LiveWorkload } from '../read/LiveWorkloads';
+import { getViewerPermissions, type Viewer } from '../callers/viewer';
 import { createTemplateLookup } from '../../kube/templates';
 
 interface ConnectedDecision {

@@ -12,7 +12,7 @@ import { serializeSelection } from '../../domain/gate/selection';
 import { readNodes } from '../../domain/argo/nodes/nodes';
 import { describeSuspendNodes } from '../../domain/run/suspend/describeSuspendNodes';
 import { findAnswersProblem } from '../../domain/run/suspend/questions';
-import type { LiveWorkload } from '../workloads/LiveWorkloads';
+import type { LiveWorkload } from '../read/LiveWorkloads';
 import { isStartGate } from '../../domain/run/start/startGateId';
 import { readSuspension } from '../../domain/run/start/suspension';
 import { buildStartGateNode } from '../../domain/run/start/startGateNode';

@@ -5,17 +5,17 @@ import {
   NotFoundError,
 } from '@backstage/errors';
 import type { DecidingContext, GateRef } from './decideGate';
-import { findContinueDenial } from './viewer';
+import { findContinueDenial } from '../callers/viewer';
 import type { WorkloadResource } from '../permissions/resource';
-import { findAuthors } from '../workloads/findAuthors';
-import type { GateSnapshot } from '../workloads/WorkloadSnapshot';
+import { findAuthors } from '../callers/findAuthors';
+import type { GateSnapshot } from '../read/WorkloadSnapshot';
 import {
   assertInteractive,
   assertMembershipKnown,
   assertPerson,
   toGateViewer,
   VIEW_PERMISSIONS,
-} from '../workloads/CallerResolver';
+} from '../callers/CallerResolver';
 import { getCurrentApprovers } from '../../domain/gate/deadlines';
 import { findRunnableGate } from '../../execution/checkActionStart';
 import { toGateKey } from '../../storage/ActionStore';

@@ -56,11 +56,11 @@ import {
   VIEW_PERMISSIONS,
   type CallerWith,
   type Person,
-} from '../workloads/CallerResolver';
-import { findSendBackProblem } from '../workloads/nextValues';
-import { hasCreatedRun } from '../workloads/lookUpCreator';
-import { findAuthors } from '../workloads/findAuthors';
-import type { LiveWorkload } from '../workloads/LiveWorkloads';
+} from '../callers/CallerResolver';
+import { findSendBackProblem } from '../read/nextValues';
+import { hasCreatedRun } from '../read/lookUpCreator';
+import { findAuthors } from '../callers/findAuthors';
+import type { LiveWorkload } from '../read/LiveWorkloads';
 import {
   checkComment,
   checkEvidence,
@@ -77,8 +77,8 @@ import {
   RUN_STOPPING_DENIAL,
   type Viewer,
   type ViewerPermissions,
-} from './viewer';
-import { assertNotReplaced } from './withReplacement';
+} from '../callers/viewer';
+import { assertNotReplaced } from '../read/withReplacement';
 import { assertAdmitted } from '../../admission/admission';
 import { toStopTarget } from '../../domain/workload/storedStops';
 import {
@@ -91,7 +91,7 @@ import { getDecisionDigest, isSuperseded } from '../../domain/gate/revision';
 import { assertGateIsCurrent } from './assertGateIsCurrent';
 import { checkConnectedDecision } from './checkConnectedDecision';
 import { readGateContext } from '../artifacts/readGateContext';
-import { limitToConnection } from '../artifacts/limitToConnection';
+import { limitToConnection } from '../read/limitToConnection';
 import type { Connection } from '../../domain/pipeline/connected/Connection';
 import { describeConnectionChange } from '../../domain/run/runKind';
 import { isStartGate } from '../../domain/run/start/startGateId';

@@ -24,12 +24,12 @@ import { isStartGate } from '../../domain/run/start/startGateId';
 import { ignoreNotFound } from '../../runtime/ignoreNotFound';
 import { createRunMask } from '../masking/createRunMask';
 import { getDisclosure } from '../masking/disclosure';
-import { getGateMasks } from '../masking/getAttemptMask';
+import { getGateMasks } from '../read/getAttemptMask';
 import { maskAnswers } from '../masking/maskGate';
 import type { AllowedWorkloads } from '../permissions/WorkloadPermissions';
 import { applyFilter } from '../../storage/history/filterSql';
-import type { CallerWith } from '../workloads/CallerResolver';
-import { loadAttempt, VALUE_PERMISSIONS } from '../workloads/readWorkloads';
+import type { CallerWith } from '../callers/CallerResolver';
+import { loadAttempt, VALUE_PERMISSIONS } from '../views/readWorkloads';
 import { toGateResource } from './toGateResource';
 import { searchDecidedGates, withDecidedRuns } from './decidedRuns';
 

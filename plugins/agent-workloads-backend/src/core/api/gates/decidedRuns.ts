@@ -1,13 +1,13 @@
 import type { DecidedGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { hasAllWords, toSearchWords } from '../../domain/searchWords';
 import type { CoreServices } from '../../wiring/createCoreServices';
-import { buildArchiveSearch } from '../workloads/buildArchiveQuery';
-import type { Caller, CallerWith } from '../workloads/CallerResolver';
-import { createSearchFilter } from '../workloads/createSearchFilter';
-import { listRowValues } from '../workloads/listRowValues';
-import { buildViewContext } from '../workloads/readWorkloads';
-import type { WorkloadSnapshot } from '../workloads/WorkloadSnapshot';
-import { toWorkloadSummary } from '../workloads/workloadViews';
+import { buildArchiveSearch } from '../views/buildArchiveQuery';
+import type { Caller, CallerWith } from '../callers/CallerResolver';
+import { createSearchFilter } from '../views/createSearchFilter';
+import { listRowValues } from '../views/listRowValues';
+import { buildViewContext } from '../views/readWorkloads';
+import type { WorkloadSnapshot } from '../read/WorkloadSnapshot';
+import { toWorkloadSummary } from '../views/workloadViews';
 
 type Reader = Caller & CallerWith<'values' | 'logs'>;
 

@@ -22,11 +22,11 @@ import {
   showGateValues,
 } from '../artifacts/showGateValues';
 import { createRunMask } from '../masking/createRunMask';
-import { getAttemptMask } from '../masking/getAttemptMask';
+import { getAttemptMask } from '../read/getAttemptMask';
 import type { TextMask } from '../masking/maskValues';
-import type { AttemptSnapshot } from '../workloads/AttemptReader';
-import type { LiveWorkload } from '../workloads/LiveWorkloads';
-import { maskRunParameters } from '../workloads/showParameters';
+import type { AttemptSnapshot } from '../read/AttemptReader';
+import type { LiveWorkload } from '../read/LiveWorkloads';
+import { maskRunParameters } from '../views/showParameters';
 import type { FoundRun } from './findNewerRuns';
 
 type NewerRun = NonNullable<GateContext['newerRuns']>[number];

@@ -9,8 +9,8 @@ import { describeNewerGate } from '../../domain/gate/newerRuns';
 import type { GateOutline } from '../../policy/GateEvaluationStore';
 import type { AttemptRecord } from '../../storage/history/History';
 import type { ReadContext } from '../artifacts/readArtifacts';
-import type { AttemptSnapshot } from '../workloads/AttemptReader';
-import type { LiveWorkload } from '../workloads/LiveWorkloads';
+import type { AttemptSnapshot } from '../read/AttemptReader';
+import type { LiveWorkload } from '../read/LiveWorkloads';
 
 /** Of the runs that passed the gate, and of those that wait. */
 const MAX_RUNS = 3;

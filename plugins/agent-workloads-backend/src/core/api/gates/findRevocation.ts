@@ -4,8 +4,8 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { listActionsToRun } from '../../domain/gate/dossier';
 import { getRunFiles, type ReadContext } from '../artifacts/readArtifacts';
-import type { AttemptSnapshot } from '../workloads/AttemptReader';
-import { loadAttempt } from '../workloads/readWorkloads';
+import type { AttemptSnapshot } from '../read/AttemptReader';
+import { loadAttempt } from '../views/readWorkloads';
 
 export type Revocation = NonNullable<WorkloadDetail['revocation']>;
 

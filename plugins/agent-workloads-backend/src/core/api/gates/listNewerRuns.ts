@@ -12,7 +12,7 @@ import type { AttemptRecord } from '../../storage/history/History';
 import { readAttemptHistory } from '../../storage/history/readAttemptHistory';
 import type { ReadContext } from '../artifacts/readArtifacts';
 import type { GateContext } from '../artifacts/showGateValues';
-import type { AttemptSnapshot } from '../workloads/AttemptReader';
+import type { AttemptSnapshot } from '../read/AttemptReader';
 import { describeNewerRuns, type OwnRun } from './describeNewerRuns';
 import { findNewerRuns, type FoundRun } from './findNewerRuns';
 import { findNewerRunsGap } from './findNewerRunsGap';

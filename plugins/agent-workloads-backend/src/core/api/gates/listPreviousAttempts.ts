@@ -9,9 +9,9 @@ import {
   summarizePreviousAttempts,
 } from '../../domain/workload/previousAttempts';
 import type { ReadContext } from '../artifacts/readArtifacts';
-import { getAttemptMask } from '../masking/getAttemptMask';
+import { getAttemptMask } from '../read/getAttemptMask';
 import type { TextMask } from '../masking/maskValues';
-import type { AttemptSnapshot } from '../workloads/AttemptReader';
+import type { AttemptSnapshot } from '../read/AttemptReader';
 
 /** How the attempts before a waiting gate's ended. With `withDetails`, also their comments and the values that differ. */
 export async function listPreviousAttempts(

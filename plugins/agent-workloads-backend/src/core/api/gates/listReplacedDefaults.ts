@@ -1,9 +1,9 @@
 import type { GateContext } from '../artifacts/showGateValues';
 import type { ReadContext } from '../artifacts/readArtifacts';
 import { createRunMask } from '../masking/createRunMask';
-import { getAttemptMask } from '../masking/getAttemptMask';
-import type { AttemptSnapshot } from '../workloads/AttemptReader';
-import { maskRunParameters } from '../workloads/showParameters';
+import { getAttemptMask } from '../read/getAttemptMask';
+import type { AttemptSnapshot } from '../read/AttemptReader';
+import { maskRunParameters } from '../views/showParameters';
 
 /** The masked defaults of the parameters for which a run has another value. */
 export async function listReplacedDefaults(

@@ -3,7 +3,7 @@ import type {
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Connection } from '../../domain/pipeline/connected/Connection';
-import type { AttemptSnapshot } from '../workloads/AttemptReader';
+import type { AttemptSnapshot } from '../read/AttemptReader';
 
 /**
  * The names of the parameters that have their default, that no approval rule reads, and that earlier attempts had with

@@ -22,10 +22,10 @@ import {
   readRunFiles,
 } from '../artifacts/readArtifacts';
 import { readGateContext } from '../artifacts/readGateContext';
-import { getWorkload } from '../workloads/readWorkloads';
+import { getWorkload } from '../views/readWorkloads';
 import { mayContinueActions } from './continueActions';
 import { listObjections } from './listObjections';
-import { type AttemptSnapshot } from '../workloads/AttemptReader';
+import { type AttemptSnapshot } from '../read/AttemptReader';
 import { type RunFiles } from '../../storage/runFiles/RunFiles';
 import { listNewerRuns } from './listNewerRuns';
 import { listPreviousAttempts } from './listPreviousAttempts';

@@ -8,8 +8,8 @@ import {
 import { ignoreNotFound } from '../../runtime/ignoreNotFound';
 import type { ReadContext } from '../artifacts/readArtifacts';
 import type { WorkloadRef } from '../permissions/resource';
-import { revokeApprovals } from '../workloads/controlWorkload';
-import { loadAttempt } from '../workloads/readWorkloads';
+import { revokeApprovals } from '../control/controlWorkload';
+import { loadAttempt } from '../views/readWorkloads';
 import { wasCarriedOut } from './findRevocation';
 
 type RequestRef = WorkloadRef & { uid: string };

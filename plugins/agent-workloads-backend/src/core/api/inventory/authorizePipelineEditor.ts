@@ -22,7 +22,7 @@ import type { ClusterStore } from '../../kube/ClusterStore';
 import type { CoreServices } from '../../wiring/createCoreServices';
 import type { NamespaceDecision } from '../permissions/NamespacePermissions';
 import { listPipelineTeam } from '../permissions/roles/Team';
-import type { Person } from '../workloads/CallerResolver';
+import type { Person } from '../callers/CallerResolver';
 import { restrictsPipelines } from './Environments';
 
 /** What decides which pipelines a caller may change. */

@@ -1,13 +1,13 @@
 import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getErrorMessage } from '../../domain/text';
-import type { GroupMembership } from '../gates/GroupMembership';
+import type { GroupMembership } from '../callers/GroupMembership';
 import {
   checkApproverTerms,
   listRefProblems,
   type Terms,
   type Users,
-} from '../workloads/ApproverValidator';
+} from '../callers/ApproverValidator';
 
 const MAX_FINDINGS = 20;
 

@@ -6,7 +6,7 @@ import {
 import { EVERY_USER } from '../../domain/pipeline/connected/launchers';
 import type { NamespaceDecision } from '../permissions/NamespacePermissions';
 import { EVERY_CALLER } from '../permissions/roles/Holders';
-import { describeLaunch } from '../workloads/assertLauncher';
+import { describeLaunch } from '../callers/assertLauncher';
 
 /** Adds who may launch a pipeline, and why the caller may not. */
 export function withLaunchAccess(

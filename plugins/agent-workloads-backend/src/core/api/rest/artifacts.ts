@@ -7,7 +7,7 @@ import {
   openArtifact,
   readRunFiles,
 } from '../artifacts/readArtifacts';
-import { withMaskedSteps } from '../masking/getAttemptMask';
+import { withMaskedSteps } from '../read/getAttemptMask';
 import type { CoreServices } from '../../wiring/createCoreServices';
 import type { HttpCaller, RouteHelpers } from './handlers';
 import { DownloadLimiter } from './DownloadLimiter';

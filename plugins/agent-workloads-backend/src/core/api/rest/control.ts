@@ -4,7 +4,7 @@ import type {
   StopRunRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { hasErrorName } from '../../runtime/hasErrorName';
-import { deleteWorkload, stopWorkload } from '../workloads/controlWorkload';
+import { deleteWorkload, stopWorkload } from '../control/controlWorkload';
 import { revokeRemovedRequest } from '../gates/revokeRemovedRequest';
 import type { CoreServices } from '../../wiring/createCoreServices';
 import type { HttpCaller, RouteHelpers } from './handlers';

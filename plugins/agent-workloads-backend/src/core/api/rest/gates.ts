@@ -1,6 +1,6 @@
 import type { DecisionRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Router } from 'express';
-import { toDecisionView } from '../workloads/toGateView';
+import { toDecisionView } from '../views/toGateView';
 import { continueActions } from '../gates/continueActions';
 import { decideGate } from '../gates/decideGate';
 import { keepMaskedAnswers } from '../gates/keepMaskedAnswers';

@@ -5,7 +5,7 @@ import request from 'supertest';
 import { anEnvironment, aTemplate } from '../../../testUtils';
 import { aConnectedNamespace } from '../../../testUtils/aConnectedNamespace';
 import { anArchivedAttempt } from '../../wiring/__testUtils__/anArchivedAttempt';
-import { recordLaunchKey } from '../workloads/recordLaunchKey';
+import { recordLaunchKey } from '../launch/recordLaunchKey';
 import { startApi } from '../../wiring/__testUtils__/startApi';
 
 const REQUEST = {

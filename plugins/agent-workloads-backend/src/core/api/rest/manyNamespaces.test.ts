@@ -4,7 +4,7 @@ import request from 'supertest';
 import { aTemplate } from '../../../testUtils';
 import { aConnectedNamespace } from '../../../testUtils/aConnectedNamespace';
 import { startApi } from '../../wiring/__testUtils__/startApi';
-import { collectFilterValues } from '../workloads/collectFilterValues';
+import { collectFilterValues } from '../read/collectFilterValues';
 
 const NAMESPACES = Array.from({ length: 60 }, (_, n) => `jobs-${n}`);
 

@@ -1,14 +1,14 @@
 import type { Router } from 'express';
 import type { WorkloadLaunch } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { listEntityWorkloads } from '../entities/listEntityWorkloads';
-import { launchWorkload, previewLaunch } from '../workloads/launchWorkload';
+import { launchWorkload, previewLaunch } from '../launch/launchWorkload';
 import {
   describeLaunched,
   getAttemptView,
   getWorkload,
   getWorkloadFilters,
   listWorkloads,
-} from '../workloads/readWorkloads';
+} from '../views/readWorkloads';
 import type { CoreServices } from '../../wiring/createCoreServices';
 import type { HttpCaller, RouteHelpers } from './handlers';
 import {
@@ -20,7 +20,7 @@ import {
 import { withRevocation } from '../gates/findRevocation';
 import { withCanRevoke } from '../gates/revokeRemovedRequest';
 import { withPolicyHold } from '../gates/withPolicyHold';
-import { listPipelineActivity } from '../workloads/listPipelineActivity';
+import { listPipelineActivity } from '../inventory/listPipelineActivity';
 
 export function addWorkloadRoutes(
   services: CoreServices,

@@ -35,7 +35,7 @@ import {
 import type { aBackstage } from '../../execution/__testUtils__/aBackstage';
 import { Provisioner } from '../../../features/provisioning/apply/Provisioner';
 import { EnvironmentRemover } from '../../../features/provisioning/environments/EnvironmentRemover';
-import { WorkloadSignals } from '../../api/workloads/WorkloadSignals';
+import { WorkloadSignals } from '../../api/read/WorkloadSignals';
 import { InventoryEvents } from '../../api/inventory/InventoryEvents';
 import type { ClusterProvisioning } from '../../../features/provisioning/createProvisioning';
 

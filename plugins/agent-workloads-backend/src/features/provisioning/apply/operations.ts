@@ -23,7 +23,7 @@ import {
 } from '../../../core/api/permissions/NamespacePermissions';
 import type { NamespaceRef } from '../../../core/api/permissions/namespaceResource';
 import type { NamespaceScope } from '../../../core/api/permissions/roles/Roles';
-import { findTokenDenial } from '../../../core/api/gates/viewer';
+import { findTokenDenial } from '../../../core/api/callers/viewer';
 import { isRecord } from '../../../core/domain/isRecord';
 import { getClusterOrThrow } from '../../../core/kube/Clusters';
 import type {

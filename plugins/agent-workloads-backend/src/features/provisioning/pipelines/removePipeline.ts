@@ -5,7 +5,7 @@ import {
   type PipelineRemoval,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError, NotAllowedError } from '@backstage/errors';
-import { assertInteractive } from '../../../core/api/workloads/CallerResolver';
+import { assertInteractive } from '../../../core/api/callers/CallerResolver';
 import {
   findPipelineManager,
   isPartOfEnvironment,

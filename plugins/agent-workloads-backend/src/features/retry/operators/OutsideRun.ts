@@ -4,17 +4,17 @@ import type { ReadContext } from '../../../core/api/artifacts/readArtifacts';
 import { previewNewerRuns } from '../../../core/api/gates/listNewerRuns';
 import type { WorkloadRef } from '../../../core/api/permissions/resource';
 import { createWorkloadNotFoundError } from '../../../core/api/permissions/WorkloadPermissions';
-import { CONTROL_PERMISSIONS } from '../../../core/api/workloads/buildRunControls';
-import { assertMembershipKnown } from '../../../core/api/workloads/CallerResolver';
+import { CONTROL_PERMISSIONS } from '../../../core/api/control/buildRunControls';
+import { assertMembershipKnown } from '../../../core/api/callers/CallerResolver';
 import {
   readOwnWorkflow,
   toRerunRequest,
-} from '../../../core/api/workloads/describeOutsideRun';
+} from '../../../core/api/control/describeOutsideRun';
 import {
   findOperatorDenial,
   type RepairRequest,
-} from '../../../core/api/workloads/findRepairRefusal';
-import { toArchivedResource } from '../../../core/api/workloads/WorkloadSnapshot';
+} from '../../../core/api/control/findRepairRefusal';
+import { toArchivedResource } from '../../../core/api/read/WorkloadSnapshot';
 import type { Workflow } from '../../../core/domain/argo/types';
 import {
   listCreatorValues,

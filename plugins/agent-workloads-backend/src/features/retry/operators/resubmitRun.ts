@@ -5,7 +5,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError } from '@backstage/errors';
 import type { ReadContext } from '../../../core/api/artifacts/readArtifacts';
-import { findRerunRefusal } from '../../../core/api/workloads/describeOutsideRun';
+import { findRerunRefusal } from '../../../core/api/control/describeOutsideRun';
 import type { Workflow } from '../../../core/domain/argo/types';
 import { listQuorumApprovers } from '../../../core/domain/gate/requirements';
 import { buildResubmittedWorkflow } from '../../../core/domain/workload/repairs/buildNewWorkflow';

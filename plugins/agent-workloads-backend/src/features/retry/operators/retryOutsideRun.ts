@@ -8,7 +8,7 @@ import type { ReadContext } from '../../../core/api/artifacts/readArtifacts';
 import {
   findRerunRefusal,
   GATE_HAS_OPENED,
-} from '../../../core/api/workloads/describeOutsideRun';
+} from '../../../core/api/control/describeOutsideRun';
 import type { Workflow } from '../../../core/domain/argo/types';
 import { readWorkflow } from '../../../core/domain/run/readWorkflow';
 import { RUN_KINDS } from '../../../core/domain/run/runKind';

@@ -15,7 +15,7 @@ import {
   findOperatorDenial,
   findRepairRefusal,
   type RepairRequest,
-} from '../../../core/api/workloads/findRepairRefusal';
+} from '../../../core/api/control/findRepairRefusal';
 import type { CronWorkflow } from '../../../core/domain/argo/cronWorkflow';
 import { listCreatorValues } from '../../../core/domain/run/creatorLabels';
 import { buildSubmittedWorkflow } from '../../../core/domain/workload/repairs/buildNewWorkflow';

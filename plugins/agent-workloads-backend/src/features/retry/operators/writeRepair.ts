@@ -8,7 +8,7 @@ import { assertAdmitted } from '../../../core/admission/admission';
 import {
   findExclusiveCron,
   type RepairRequest,
-} from '../../../core/api/workloads/findRepairRefusal';
+} from '../../../core/api/control/findRepairRefusal';
 import type { Workflow } from '../../../core/domain/argo/types';
 import { computeDigest } from '../../../core/domain/digest';
 import { withUserLabels } from '../../../core/domain/run/creatorLabels';

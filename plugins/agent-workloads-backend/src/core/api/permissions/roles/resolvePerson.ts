@@ -6,9 +6,9 @@ import type {
 } from '@backstage/backend-plugin-api';
 import { PLUGIN_ID } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ApprovalsConfig } from '../../../config/approvalsConfig';
-import type { GroupMembership } from '../../gates/GroupMembership';
-import type { Viewer } from '../../gates/viewer';
-import { hasClaim } from '../../workloads/hasClaim';
+import type { GroupMembership } from '../../callers/GroupMembership';
+import type { Viewer } from '../../callers/viewer';
+import { hasClaim } from '../../callers/hasClaim';
 
 /** The user behind a request, according to the credentials and the catalog. */
 export interface Person extends Omit<Viewer, 'permitted'> {

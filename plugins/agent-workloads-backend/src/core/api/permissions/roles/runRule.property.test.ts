@@ -14,7 +14,7 @@ import {
 import { aConnectedNamespace } from '../../../../testUtils/aConnectedNamespace';
 import { DatabaseHistory } from '../../../storage/history/DatabaseHistory';
 import type { AttemptRecord } from '../../../storage/history/History';
-import { toArchivedResource } from '../../workloads/WorkloadSnapshot';
+import { toArchivedResource } from '../../read/WorkloadSnapshot';
 import { Roles } from './Roles';
 
 const GROUPS = ['a', 'b', 'c', 'd_', 'dx'].map(name => `group:default/${name}`);
