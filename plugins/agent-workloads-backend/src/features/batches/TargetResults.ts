@@ -4,7 +4,7 @@ import {
   type ReadOptions,
 } from '../../core/api/artifacts/readArtifacts';
 import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
-import { loadAttempt } from '../../core/api/views/readWorkloads';
+import { loadAttempt } from '../../core/api/read/loadAttempt';
 import type { WorkloadSnapshot } from '../../core/api/read/WorkloadSnapshot';
 import { getErrorMessage } from '../../core/domain/text';
 import { RunFiles } from '../../core/storage/runFiles/RunFiles';

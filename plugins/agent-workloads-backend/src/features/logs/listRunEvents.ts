@@ -10,7 +10,7 @@ import { maskSentence } from '../../core/api/masking/maskValues';
 import { redactEvent } from '../../core/api/masking/redactViews';
 import type { HttpCaller } from '../../core/api/rest/handlers';
 import type { AttemptSnapshot } from '../../core/api/read/AttemptReader';
-import { loadAttempt } from '../../core/api/views/readWorkloads';
+import { loadAttempt } from '../../core/api/read/loadAttempt';
 import { getLastEventTime } from '../../core/domain/argo/pods/KubeEvent';
 import { buildRunEvents } from '../../core/domain/run/buildRunEvents';
 import { maskLoopItems } from '../../core/domain/run/masking/loopItems';

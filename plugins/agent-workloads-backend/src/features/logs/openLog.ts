@@ -17,7 +17,7 @@ import type {
 import type { AttemptRef } from '../../core/api/artifacts/readArtifacts';
 import { getLogMask } from '../../core/api/read/getAttemptMask';
 import type { AttemptSnapshot } from '../../core/api/read/AttemptReader';
-import { loadAttempt } from '../../core/api/views/readWorkloads';
+import { loadAttempt } from '../../core/api/read/loadAttempt';
 import { readNodes } from '../../core/domain/argo/nodes/nodes';
 import { isInFolder } from '../../core/domain/run/RunArtifact';
 import { findTry, type StepTry } from '../../core/domain/run/stepLog';

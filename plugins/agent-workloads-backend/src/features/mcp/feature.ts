@@ -3,7 +3,7 @@ import { findInventoryGaps } from '../../core/api/inventory/cacheGaps';
 import { summarizeGaps } from '../../core/api/inventory/patternGaps';
 import { listEnvironments } from '../../core/api/inventory/Environments';
 import { launchWorkload } from '../../core/api/launch/launchWorkload';
-import { getWorkload } from '../../core/api/views/readWorkloads';
+import { getWorkload } from '../../core/api/views/getWorkload';
 import { FALLBACK_GATE_SECONDS } from '../../core/domain/pipeline/gateSeconds';
 import { findPipelineTemplate } from '../../core/kube/templates';
 import { withAuditEvent } from '../../core/runtime/audited';

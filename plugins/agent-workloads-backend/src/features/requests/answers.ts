@@ -17,7 +17,8 @@ import {
   revokeApprovals,
   withdrawWorkload,
 } from '../../core/api/control/controlWorkload';
-import { getWorkload, loadAttempt } from '../../core/api/views/readWorkloads';
+import { getWorkload } from '../../core/api/views/getWorkload';
+import { loadAttempt } from '../../core/api/read/loadAttempt';
 import type { Dossier } from '../../core/domain/gate/dossier';
 import {
   haveSameProposal,

@@ -1,6 +1,6 @@
 import type { ReadContext } from '../../core/api/artifacts/readArtifacts';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
-import { loadAttempt } from '../../core/api/views/readWorkloads';
+import { loadAttempt } from '../../core/api/read/loadAttempt';
 import { hasFailed } from '../../core/domain/argo/nodes/hasFailed';
 import type { NodeReset } from '../../core/domain/argo/nodes/resetNodes';
 import { getErrorMessage } from '../../core/domain/text';

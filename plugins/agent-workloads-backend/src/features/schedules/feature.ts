@@ -9,7 +9,7 @@ import {
   parseObjectRefParams,
 } from '../../core/api/rest/requestParams';
 import type { CallOptions } from '../../core/api/callers/CallerResolver';
-import { describeLaunched } from '../../core/api/views/readWorkloads';
+import { describeLaunched } from '../../core/api/views/describeLaunched';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { listSchedules, describeSchedule, getSchedule } from './queries';

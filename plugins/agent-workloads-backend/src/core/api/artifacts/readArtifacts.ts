@@ -20,7 +20,7 @@ import { mapLimited } from '../../storage/runFiles/mapLimited';
 import { RunFiles } from '../../storage/runFiles/RunFiles';
 import { toStoredRun } from '../../storage/runFiles/storedRun';
 import type { AttemptSnapshot } from '../read/AttemptReader';
-import { loadAttempt } from '../views/readWorkloads';
+import { loadAttempt } from '../read/loadAttempt';
 import { parseRange, type ByteRange } from './byteRange';
 import {
   getServeOptions,

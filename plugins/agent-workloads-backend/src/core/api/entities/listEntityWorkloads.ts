@@ -5,7 +5,7 @@ import type {
 import type { CallContext } from '../../wiring/createCoreServices';
 import { findPipelines } from '../inventory/findPipelines';
 import { listRowValues } from '../views/listRowValues';
-import { buildViewContext, VALUE_PERMISSIONS } from '../views/readWorkloads';
+import { buildViewContext, VALUE_PERMISSIONS } from '../views/buildViewContext';
 import { toWorkloadSummary } from '../views/workloadViews';
 import { getEntityScope } from './entityScope';
 import { findChangePipeline } from './findChangePipeline';

@@ -29,7 +29,8 @@ import { maskAnswers } from '../masking/maskGate';
 import type { AllowedWorkloads } from '../permissions/WorkloadPermissions';
 import { applyFilter } from '../../storage/history/filterSql';
 import type { CallerWith } from '../callers/CallerResolver';
-import { loadAttempt, VALUE_PERMISSIONS } from '../views/readWorkloads';
+import { loadAttempt } from '../read/loadAttempt';
+import { VALUE_PERMISSIONS } from '../views/buildViewContext';
 import { toGateResource } from './toGateResource';
 import { searchDecidedGates, withDecidedRuns } from './decidedRuns';
 

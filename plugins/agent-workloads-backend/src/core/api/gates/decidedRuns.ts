@@ -5,7 +5,7 @@ import { buildArchiveSearch } from '../views/buildArchiveQuery';
 import type { Caller, CallerWith } from '../callers/CallerResolver';
 import { createSearchFilter } from '../views/createSearchFilter';
 import { listRowValues } from '../views/listRowValues';
-import { buildViewContext } from '../views/readWorkloads';
+import { buildViewContext } from '../views/buildViewContext';
 import type { WorkloadSnapshot } from '../read/WorkloadSnapshot';
 import { toWorkloadSummary } from '../views/workloadViews';
 

@@ -5,7 +5,7 @@ import {
 import { listActionsToRun } from '../../domain/gate/dossier';
 import { getRunFiles, type ReadContext } from '../artifacts/readArtifacts';
 import type { AttemptSnapshot } from '../read/AttemptReader';
-import { loadAttempt } from '../views/readWorkloads';
+import { loadAttempt } from '../read/loadAttempt';
 
 export type Revocation = NonNullable<WorkloadDetail['revocation']>;
 

@@ -1,7 +1,7 @@
 import type { Selection } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { readSelection } from '../../domain/gate/selection';
 import { getGateMasks } from '../read/getAttemptMask';
-import { loadAttempt } from '../views/readWorkloads';
+import { loadAttempt } from '../read/loadAttempt';
 import type { CallContext } from '../../wiring/createCoreServices';
 import type { GateRef } from './decideGate';
 

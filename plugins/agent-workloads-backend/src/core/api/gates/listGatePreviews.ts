@@ -6,7 +6,7 @@ import {
   type ReadContext,
   readRunFiles,
 } from '../artifacts/readArtifacts';
-import { getWorkload } from '../views/readWorkloads';
+import { getWorkload } from '../views/getWorkload';
 import { buildGateDossier } from './readGateDossier';
 
 /** One bucket that hangs must not hold up the inbox. */

@@ -6,7 +6,7 @@ import { stringifyError } from '@backstage/errors';
 import type { Dossier } from '../../domain/gate/dossier';
 import { computeObjectionKey } from '../../domain/gate/objections';
 import { ignoreNotFound } from '../../runtime/ignoreNotFound';
-import { loadAttempt } from '../views/readWorkloads';
+import { loadAttempt } from '../read/loadAttempt';
 import type {
   CallContext,
   CoreServices,

@@ -22,7 +22,7 @@ import {
   readRunFiles,
 } from '../artifacts/readArtifacts';
 import { readGateContext } from '../artifacts/readGateContext';
-import { getWorkload } from '../views/readWorkloads';
+import { getWorkload } from '../views/getWorkload';
 import { mayContinueActions } from './continueActions';
 import { listObjections } from './listObjections';
 import { type AttemptSnapshot } from '../read/AttemptReader';

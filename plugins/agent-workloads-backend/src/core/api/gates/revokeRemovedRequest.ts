@@ -9,7 +9,7 @@ import { ignoreNotFound } from '../../runtime/ignoreNotFound';
 import type { ReadContext } from '../artifacts/readArtifacts';
 import type { WorkloadRef } from '../permissions/resource';
 import { revokeApprovals } from '../control/controlWorkload';
-import { loadAttempt } from '../views/readWorkloads';
+import { loadAttempt } from '../read/loadAttempt';
 import { wasCarriedOut } from './findRevocation';
 
 type RequestRef = WorkloadRef & { uid: string };

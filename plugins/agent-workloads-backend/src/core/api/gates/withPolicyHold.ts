@@ -6,7 +6,7 @@ import {
 import { getErrorMessage } from '../../domain/text';
 import { toStopTarget } from '../../domain/workload/storedStops';
 import { getRunFiles, type ReadContext } from '../artifacts/readArtifacts';
-import { loadAttempt } from '../views/readWorkloads';
+import { loadAttempt } from '../read/loadAttempt';
 
 /** Adds why the policy holds a completed request's approval after a release. Nothing stores that, so this asks again. */
 export async function withPolicyHold(

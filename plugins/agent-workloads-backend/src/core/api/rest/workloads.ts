@@ -2,13 +2,11 @@ import type { Router } from 'express';
 import type { WorkloadLaunch } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { listEntityWorkloads } from '../entities/listEntityWorkloads';
 import { launchWorkload, previewLaunch } from '../launch/launchWorkload';
-import {
-  describeLaunched,
-  getAttemptView,
-  getWorkload,
-  getWorkloadFilters,
-  listWorkloads,
-} from '../views/readWorkloads';
+import { describeLaunched } from '../views/describeLaunched';
+import { getAttemptView } from '../views/getAttemptView';
+import { getWorkload } from '../views/getWorkload';
+import { getWorkloadFilters } from '../views/getWorkloadFilters';
+import { listWorkloads } from '../views/listWorkloads';
 import type { CoreServices } from '../../wiring/createCoreServices';
 import type { HttpCaller, RouteHelpers } from './handlers';
 import {

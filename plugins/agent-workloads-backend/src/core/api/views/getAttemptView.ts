@@ -1,0 +1,45 @@
+import type { AttemptView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { WorkloadRef } from '../permissions/resource';
+import type { CallContext } from '../../wiring/createCoreServices';
+import { getAttemptMask } from '../read/getAttemptMask';
+import {
+  CONTENT_PERMISSIONS,
+  getDisclosure,
+  redactMessage,
+} from '../masking/disclosure';
+import { maskNodeValues, maskSentence } from '../masking/maskValues';
+import { redactNode } from '../masking/redactViews';
+import { showOutputs, showParameters } from './showParameters';
+import { loadAttempt } from '../read/loadAttempt';
+
+/** An attempt with its graph. Its parameters are protected like artifacts, as are the steps' values in a connected namespace. */
+export async function getAttemptView(
+  context: CallContext,
+  ref: WorkloadRef & { attempt: number },
+): Promise<AttemptView> {
+  const snapshot = await loadAttempt(context, ref);
+  const view: AttemptView = {
+    ...snapshot.view,
+    ...(snapshot.hasPipelineChanged?.() && { pipelineChanged: true }),
+  };
+  if (snapshot.kind?.usesConnection) {
+    const access = await context.permissions.authorize(
+      context.credentials,
+      CONTENT_PERMISSIONS,
+    );
+    const disclosure = getDisclosure(access, snapshot.resource, true);
+    const mask = await getAttemptMask(context, snapshot);
+    view.nodes = view.nodes.map(node =>
+      redactNode(maskNodeValues(node, mask), disclosure),
+    );
+    view.message &&= redactMessage(
+      maskSentence(view.message, mask),
+      disclosure,
+    );
+  }
+  return {
+    ...view,
+    ...(await showParameters(context, snapshot)),
+    ...(await showOutputs(context, snapshot)),
+  };
+}

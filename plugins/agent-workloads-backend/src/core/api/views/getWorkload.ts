@@ -1,0 +1,167 @@
+import {
+  agentWorkloadEmergencyStopPermission,
+  LABELS,
+  type WorkloadDetail,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { computeStanding } from '../../domain/workload/standing';
+import { findKnownConnection } from '../../kube/namespaces/getConnection';
+import type { WorkloadRef } from '../permissions/resource';
+import { withReplacement } from '../read/withReplacement';
+import { listAllGates, listAttemptSummaries } from '../read/AttemptReader';
+import type { Caller, CallerWith } from '../callers/CallerResolver';
+import { describeOutsideRun } from '../control/describeOutsideRun';
+import { findUsualDuration } from './findUsualDuration';
+import {
+  CONTROL_PERMISSIONS,
+  buildRunControls,
+  findEmergencyStopScope,
+} from '../control/buildRunControls';
+import type { WorkloadSnapshot } from '../read/WorkloadSnapshot';
+import { withMaskedGates } from './withMaskedGates';
+import { toWorkloadDetail } from './workloadViews';
+import type {
+  CallContext,
+  CoreServices,
+} from '../../wiring/createCoreServices';
+import { showParameterChanges, withMaskedSpec } from './showParameters';
+import {
+  loadAttempt,
+  findWorkload,
+  attemptNotFoundError,
+} from '../read/loadAttempt';
+import { VALUE_PERMISSIONS, buildViewContext } from './buildViewContext';
+
+/** Returns the current attempt unless `attempt` is set. */
+export async function getWorkload(
+  context: CallContext,
+  { attempt: requestedAttempt, ...ref }: WorkloadRef & { attempt?: number },
+): Promise<WorkloadDetail> {
+  const { audience, callers, history, liveWorkloads } = context;
+  const asked = { ...VALUE_PERMISSIONS, ...CONTROL_PERMISSIONS };
+  const [caller, { stoppable }] = await Promise.all([
+    callers.resolve(context.credentials, asked),
+    context.namespacePermissions.authorize(context.credentials, {
+      stoppable: agentWorkloadEmergencyStopPermission,
+    }),
+  ]);
+  audience.add(caller);
+  const found = await findWorkload(context, ref, caller);
+  const newest =
+    found.kind === 'live'
+      ? found.live
+      : liveWorkloads.getArchivedSnapshot(found.record);
+  if (found.kind !== 'live' && !ref.uid) audience.addArchived(ref, newest.uid);
+  const maskGates = (view: WorkloadDetail) =>
+    withMaskedGates(context, view, () =>
+      loadAttempt(
+        context,
+        { ...ref, uid: view.uid, attempt: view.attempt },
+        caller.readable,
+      ),
+    );
+  if (requestedAttempt !== undefined && requestedAttempt !== newest.attempt)
+    return maskGates(
+      await getEarlierAttempt(context, newest, requestedAttempt, caller),
+    );
+  const { attempt, status, uid, clusterUid } = newest;
+  const key = { clusterUid, workloadUid: uid };
+  const outlines = await history.listAttemptOutlines(key);
+  // The next attempt would repeat the values of the last one that started.
+  const archived = await history.listAttemptsBackTo(
+    key,
+    record => record.attempt <= attempt && record.workflow !== undefined,
+  );
+  // The spec stays masked if the namespace was connected when the run was launched.
+  const first = attempt > 1 && (await history.get({ ...key, attempt: 1 }));
+  const attempts = listAttemptSummaries(outlines, {
+    attempt,
+    ...computeStanding(status),
+    startedAt: status.startedAt,
+    finishedAt: status.finishedAt,
+  });
+  const usage = await context.usage.get(uid, attempt);
+  const usualDurationSeconds = await findUsualDuration(history, newest, caller);
+  const currentRecord = archived.find(record => record.attempt === attempt);
+  const snapshot =
+    found.kind === 'live'
+      ? {
+          ...newest,
+          archivedNodes: currentRecord?.nodes,
+          gates: () => listAllGates(found.live, currentRecord),
+        }
+      : newest;
+  const detail = await withApproverProblems(context, snapshot, {
+    ...toWorkloadDetail(snapshot, attempts, buildViewContext(context, caller)),
+    ...(usage && { usage }),
+    ...(usualDurationSeconds !== undefined && { usualDurationSeconds }),
+    ...(found.kind === 'live' && {
+      controls: {
+        ...buildRunControls(found.live, caller, currentRecord?.spec),
+        emergencyStopScope: findEmergencyStopScope(found.live, stoppable),
+        ...(await showParameterChanges(
+          context,
+          found.live,
+          archived,
+          caller.values.includes(found.live.resource),
+        )),
+      },
+    }),
+  });
+  const masked = withMaskedSpec(context, detail, {
+    snapshot,
+    records: first ? [...archived, first] : archived,
+    caller,
+  });
+  const shown = await describeOutsideRun(context, newest, masked, caller);
+  const labels = newest.batch ? { [LABELS.batch]: newest.batch } : undefined;
+  const metadata = { name: ref.name, uid, labels };
+  return withReplacement(context, { metadata }, await maskGates(shown));
+}
+
+async function getEarlierAttempt(
+  services: CoreServices,
+  { clusterUid, uid, resource }: WorkloadSnapshot,
+  attempt: number,
+  caller: Caller & CallerWith<'runAgain' | 'values' | 'logs'>,
+): Promise<WorkloadDetail> {
+  const { history, liveWorkloads } = services;
+  const record = await history.get({ clusterUid, workloadUid: uid, attempt });
+  if (!record) throw attemptNotFoundError(resource.name, attempt);
+  const usage = await services.usage.get(uid, attempt);
+  const snapshot = liveWorkloads.getArchivedSnapshot(record);
+  const detail = toWorkloadDetail(
+    snapshot,
+    [],
+    buildViewContext(services, caller),
+  );
+  return describeOutsideRun(services, snapshot, {
+    ...withMaskedSpec(services, detail, { snapshot, caller }),
+    ...(usage && { usage }),
+  });
+}
+
+/** Adds problems with approvers to the gates that wait for people. */
+async function withApproverProblems(
+  services: CoreServices,
+  { authors, resource }: WorkloadSnapshot,
+  detail: WorkloadDetail,
+): Promise<WorkloadDetail> {
+  const waiting = detail.gateHistory.filter(
+    ({ state, terms }) => state === 'Waiting' && terms.mode !== 'Policy',
+  );
+  const { unknownRequester = services.settings.unknownRequester } =
+    findKnownConnection(services.clusters, resource) ?? {};
+  const checks = await services.approverValidator.check(
+    waiting.map(({ terms }) => ({ ...terms, authors, unknownRequester })),
+  );
+  return {
+    ...detail,
+    gateHistory: detail.gateHistory.map(gate => {
+      const approverProblems = [
+        ...(gate.approverProblems ?? []),
+        ...(checks[waiting.indexOf(gate)]?.problems ?? []),
+      ];
+      return approverProblems.length > 0 ? { ...gate, approverProblems } : gate;
+    }),
+  };
+}
