@@ -246,7 +246,12 @@ module.exports = {
       severity: 'error',
       from: {
         path: `${CORE}/(domain|policy|storage/artifacts|api)/`,
-        pathNot: [`${CORE}/domain/workload/seals/`, TESTS],
+        pathNot: [
+          `${CORE}/domain/workload/seals/`,
+          // They hand the sealer to that folder.
+          `${API}/(read/LiveWorkloads|read/AttemptReader|launch/createWorkload)[.]ts$`,
+          TESTS,
+        ],
       },
       to: {
         path: [

@@ -15,7 +15,7 @@ const WRITES = [
 /** They call the admission check first, only pass such a write on, or only stop a run. */
 const WRITERS = [
   'core/api/launch/createWorkload.ts',
-  'core/api/control/controlWorkload.ts',
+  'core/api/control/buildRunRequest.ts',
   'core/api/gates/decideGate.ts',
   'core/reconciler/{applyEffect,liftSuspension}.ts',
   'core/execution/{ActionRunner,BackstageActions}.ts',

@@ -27,7 +27,7 @@ import {
   SETTINGS,
   launched,
 } from '../../testUtils/reconcilerHarness';
-import { stopWorkload } from '../api/control/controlWorkload';
+import { stopWorkload } from '../api/control/stopWorkload';
 import { hasErrorName } from '../runtime/hasErrorName';
 import { reconcile } from './reconcile';
 import { openTestDatabase } from '../../testUtils/openTestDatabase';

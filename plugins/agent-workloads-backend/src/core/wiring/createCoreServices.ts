@@ -7,7 +7,7 @@ import type { EnvironmentSource } from '../api/inventory/Environments';
 import type { PipelineCheck } from '../api/inventory/PipelineCheck';
 import { LiveSearchValues } from '../api/read/LiveSearchValues';
 import { LiveWorkloads } from '../api/read/LiveWorkloads';
-import { GroupMembership } from '../api/callers/GroupMembership';
+import { GroupMembership } from '../api/permissions/roles/GroupMembership';
 import { withReadAuthCache } from '../api/permissions/withReadAuthCache';
 import { createPermissions } from '../api/permissions/createPermissions';
 import { RoleResolver } from '../api/permissions/roles/RoleResolver';

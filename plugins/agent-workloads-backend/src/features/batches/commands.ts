@@ -1,9 +1,7 @@
 import { ConflictError, InputError, NotAllowedError } from '@backstage/errors';
 import { LABELS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import {
-  runWorkloadAgain,
-  stopWorkload,
-} from '../../core/api/control/controlWorkload';
+import { runWorkloadAgain } from '../../core/api/control/runWorkloadAgain';
+import { stopWorkload } from '../../core/api/control/stopWorkload';
 import { launchWorkload } from '../../core/api/launch/launchWorkload';
 import { FALLBACK_GATE_SECONDS } from '../../core/domain/pipeline/gateSeconds';
 import { normalizeTargetRef } from '../../core/domain/pipeline/target';

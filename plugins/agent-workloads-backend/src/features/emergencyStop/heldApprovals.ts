@@ -4,7 +4,7 @@ import type {
   RevocationResult,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
-import { revokeApprovals } from '../../core/api/control/controlWorkload';
+import { revokeApprovals } from '../../core/api/control/deleteWorkload';
 import { truncateObjective } from '../../core/api/views/workloadViews';
 import type { StoredStop } from '../../core/domain/workload/storedStops';
 import { decodeCursor, encodeCursor } from '../../core/storage/history/cursor';

@@ -1,5 +1,5 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { GroupMembership } from '../../core/api/callers/GroupMembership';
+import type { GroupMembership } from '../../core/api/permissions/roles/GroupMembership';
 import { getCurrentDeadline } from '../../core/domain/gate/deadlines';
 import type { Clock } from '../../core/runtime/Clock';
 import type { Payload } from '../../core/wiring/NotificationSender';

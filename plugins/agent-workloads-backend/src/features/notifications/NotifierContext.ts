@@ -1,5 +1,5 @@
 import type { LoggerService } from '@backstage/backend-plugin-api';
-import type { GroupMembership } from '../../core/api/callers/GroupMembership';
+import type { GroupMembership } from '../../core/api/permissions/roles/GroupMembership';
 import type { Sealer } from '../../core/domain/workload/seals/Sealer';
 import type { ExecutionServices } from '../../core/execution/ExecutionServices';
 import type { ClusterStore } from '../../core/kube/ClusterStore';

@@ -1,6 +1,6 @@
 import { ConflictError, NotAllowedError } from '@backstage/errors';
 import type { RequestResult } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { GateRef } from '../../core/api/gates/decideGate';
+import type { GateRef } from '../../core/api/gates/PendingDecision';
 import {
   assertPerson,
   type CallOptions,

@@ -1,5 +1,5 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { GroupMembership } from '../../core/api/callers/GroupMembership';
+import type { GroupMembership } from '../../core/api/permissions/roles/GroupMembership';
 import { getViewerPermissions } from '../../core/api/callers/viewer';
 import { findPipelineOwner } from '../../core/api/inventory/findPipelineOwner';
 import { mayApprove } from '../../core/domain/gate/authors';

@@ -13,10 +13,8 @@ import {
 } from '../../core/api/artifacts/readArtifacts';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
 import type { AttemptSnapshot } from '../../core/api/read/AttemptReader';
-import {
-  revokeApprovals,
-  withdrawWorkload,
-} from '../../core/api/control/controlWorkload';
+import { revokeApprovals } from '../../core/api/control/deleteWorkload';
+import { withdrawWorkload } from '../../core/api/control/stopWorkload';
 import { getWorkload } from '../../core/api/views/getWorkload';
 import { loadAttempt } from '../../core/api/read/loadAttempt';
 import type { Dossier } from '../../core/domain/gate/dossier';

@@ -10,7 +10,7 @@ import {
   parseObjectRefParams,
   parseWorkloadParams,
 } from '../../core/api/rest/requestParams';
-import { runWorkloadAgain } from '../../core/api/control/controlWorkload';
+import { runWorkloadAgain } from '../../core/api/control/runWorkloadAgain';
 import { previewRunAgain } from '../../core/api/gates/previewRunAgain';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';

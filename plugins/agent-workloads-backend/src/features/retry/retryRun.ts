@@ -8,7 +8,7 @@ import { assertAdmitted } from '../../core/admission/admission';
 import type { ReadContext } from '../../core/api/artifacts/readArtifacts';
 import { previewNewerRuns } from '../../core/api/gates/listNewerRuns';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
-import { authorizeRunAgain } from '../../core/api/control/controlWorkload';
+import { authorizeRunAgain } from '../../core/api/control/runWorkloadAgain';
 import type { LiveWorkload } from '../../core/api/read/LiveWorkloads';
 import { listQuorumApprovers } from '../../core/domain/gate/requirements';
 import { readSuspension } from '../../core/domain/run/start/suspension';

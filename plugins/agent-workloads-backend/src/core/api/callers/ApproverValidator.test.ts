@@ -1,7 +1,7 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import type { Entity } from '@backstage/catalog-model';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
-import { GroupMembership } from './GroupMembership';
+import { GroupMembership } from '../permissions/roles/GroupMembership';
 import { aGate, FakeClock } from '../../../testUtils';
 import { ApproverValidator } from './ApproverValidator';
 

@@ -1,7 +1,7 @@
 import type { LoggerService } from '@backstage/backend-plugin-api';
 import type { GateTerms } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { listUsersToConfirm, mayApprove } from '../../domain/gate/authors';
-import type { GroupMembership } from './GroupMembership';
+import type { GroupMembership } from '../permissions/roles/GroupMembership';
 
 export type Terms = Partial<
   Pick<

@@ -17,20 +17,14 @@ import {
   toShownResolution,
 } from '../../domain/gate/resolution';
 import { listCurrentApprovals } from '../../domain/gate/seenVerdicts';
+import type { Person } from '../permissions/roles/resolvePerson';
 
 /** A person who looks at a gate. */
-export interface Viewer {
-  userEntityRef: string;
-  /** The user and their groups, from the catalog. */
-  ownershipEntityRefs: readonly string[];
+export interface Viewer extends Omit<Person, 'actor'> {
   /** True if the user has the permission `agentworkload.gate.decide` for the workload. */
   permitted: boolean;
   /** Who wrote what the workload runs. The user may be one of them. */
   authors?: readonly string[];
-  /** Set if the config requires this claim and the request's token lacks it. */
-  missingClaim?: string;
-  /** Set if the catalog didn't answer, so that the user may be in more groups than these. */
-  hasOnlyTokenGroups?: true;
 }
 
 /** Whether a person may decide at a gate, and why not. */

@@ -4,7 +4,7 @@ import {
   NotAllowedError,
   NotFoundError,
 } from '@backstage/errors';
-import type { DecidingContext, GateRef } from './decideGate';
+import type { DecidingContext, GateRef } from './PendingDecision';
 import { findContinueDenial } from '../callers/viewer';
 import type { WorkloadResource } from '../permissions/resource';
 import { findAuthors } from '../callers/findAuthors';

@@ -3,7 +3,7 @@ import { readSelection } from '../../domain/gate/selection';
 import { getGateMasks } from '../read/getAttemptMask';
 import { loadAttempt } from '../read/loadAttempt';
 import type { CallContext } from '../../wiring/createCoreServices';
-import type { GateRef } from './decideGate';
+import type { GateRef } from './PendingDecision';
 
 /** Puts back the answers that were sent as the gate shows them. Only equal answers count together, even if they are masked. */
 export async function keepMaskedAnswers(

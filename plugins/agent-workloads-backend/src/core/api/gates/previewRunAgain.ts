@@ -3,7 +3,7 @@ import { findWorkloadTemplate } from '../../kube/templates';
 import type { ReadContext } from '../artifacts/readArtifacts';
 import { previewNewerRuns } from './listNewerRuns';
 import type { WorkloadRef } from '../permissions/resource';
-import { authorizeRunAgain } from '../control/controlWorkload';
+import { authorizeRunAgain } from '../control/runWorkloadAgain';
 import { computeNextValues } from '../read/nextValues';
 import { validateRunStart } from '../launch/validateRunStart';
 

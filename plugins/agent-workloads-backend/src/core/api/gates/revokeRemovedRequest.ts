@@ -8,7 +8,7 @@ import {
 import { ignoreNotFound } from '../../runtime/ignoreNotFound';
 import type { ReadContext } from '../artifacts/readArtifacts';
 import type { WorkloadRef } from '../permissions/resource';
-import { revokeApprovals } from '../control/controlWorkload';
+import { revokeApprovals } from '../control/deleteWorkload';
 import { loadAttempt } from '../read/loadAttempt';
 import { wasCarriedOut } from './findRevocation';
 

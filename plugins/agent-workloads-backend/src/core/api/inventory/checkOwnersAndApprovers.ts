@@ -1,7 +1,7 @@
 import { parseEntityRef, stringifyEntityRef } from '@backstage/catalog-model';
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getErrorMessage } from '../../domain/text';
-import type { GroupMembership } from '../callers/GroupMembership';
+import type { GroupMembership } from '../permissions/roles/GroupMembership';
 import {
   checkApproverTerms,
   listRefProblems,

@@ -4,7 +4,8 @@ import type {
   StopRunRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { hasErrorName } from '../../runtime/hasErrorName';
-import { deleteWorkload, stopWorkload } from '../control/controlWorkload';
+import { deleteWorkload } from '../control/deleteWorkload';
+import { stopWorkload } from '../control/stopWorkload';
 import { revokeRemovedRequest } from '../gates/revokeRemovedRequest';
 import type { CoreServices } from '../../wiring/createCoreServices';
 import type { HttpCaller, RouteHelpers } from './handlers';

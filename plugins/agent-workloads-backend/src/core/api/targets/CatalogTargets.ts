@@ -10,7 +10,7 @@ import {
   RELATION_OWNED_BY,
   type Entity,
 } from '@backstage/catalog-model';
-import type { GroupMembership } from '../callers/GroupMembership';
+import type { GroupMembership } from '../permissions/roles/GroupMembership';
 import { mayApprove } from '../../domain/gate/authors';
 import type { Target } from '../../domain/pipeline/target';
 import type {

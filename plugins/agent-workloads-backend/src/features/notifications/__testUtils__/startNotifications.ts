@@ -22,7 +22,7 @@ import {
 import { signalsServiceRef } from '@backstage/plugin-signals-node';
 import type { JsonObject } from '@backstage/types';
 import request from 'supertest';
-import { GroupMembership } from '../../../core/api/callers/GroupMembership';
+import { GroupMembership } from '../../../core/api/permissions/roles/GroupMembership';
 import { DatabaseHistory } from '../../../core/storage/history/DatabaseHistory';
 import type { ClusterStore } from '../../../core/kube/ClusterStore';
 import { NotificationSender } from '../../../core/wiring/NotificationSender';

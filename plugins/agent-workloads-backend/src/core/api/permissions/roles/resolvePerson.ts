@@ -6,12 +6,18 @@ import type {
 } from '@backstage/backend-plugin-api';
 import { PLUGIN_ID } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ApprovalsConfig } from '../../../config/approvalsConfig';
-import type { GroupMembership } from '../../callers/GroupMembership';
-import type { Viewer } from '../../callers/viewer';
-import { hasClaim } from '../../callers/hasClaim';
+import type { GroupMembership } from './GroupMembership';
+import { hasClaim } from './hasClaim';
 
 /** The user behind a request, according to the credentials and the catalog. */
-export interface Person extends Omit<Viewer, 'permitted'> {
+export interface Person {
+  userEntityRef: string;
+  /** The user and their groups, from the catalog. */
+  ownershipEntityRefs: readonly string[];
+  /** Set if the config requires this claim and the request's token lacks it. */
+  missingClaim?: string;
+  /** Set if the catalog didn't answer, so that the user may be in more groups than these. */
+  hasOnlyTokenGroups?: true;
   /** The service that acts on behalf of the user. Undefined if the user calls directly. */
   actor?: string;
 }

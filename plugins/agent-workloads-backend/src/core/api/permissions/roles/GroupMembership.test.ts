@@ -1,7 +1,7 @@
 import { mockServices } from '@backstage/backend-test-utils';
 import { catalogServiceMock } from '@backstage/plugin-catalog-node/testUtils';
-import { anOrg } from '../../../features/notifications/__testUtils__/anOrg';
-import { FakeClock } from '../../../testUtils';
+import { anOrg } from '../../../../features/notifications/__testUtils__/anOrg';
+import { FakeClock } from '../../../../testUtils';
 import { GroupMembership } from './GroupMembership';
 
 const many = Array.from({ length: 500 }, (_, index) => `person-${index}`);

@@ -9,7 +9,7 @@ import {
   type Entity,
 } from '@backstage/catalog-model';
 import type { CatalogService } from '@backstage/plugin-catalog-node';
-import type { Clock } from '../../runtime/Clock';
+import type { Clock } from '../../../runtime/Clock';
 
 /** Deeper nesting of groups is assumed to be a mistake. */
 const MAX_GROUP_DEPTH = 8;

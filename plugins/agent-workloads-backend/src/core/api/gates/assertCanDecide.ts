@@ -1,0 +1,78 @@
+import {
+  ConflictError,
+  InputError,
+  NotAllowedError,
+  ServiceUnavailableError,
+} from '@backstage/errors';
+import type { DecisionRequest } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { listRequiredMemberships } from '../../domain/gate/requirements';
+import { assertMembershipKnown } from '../callers/CallerResolver';
+import {
+  getViewerPermissions,
+  mayWithdraw,
+  RUN_STOPPING_DENIAL,
+  type ViewerPermissions,
+} from '../callers/viewer';
+import { getCurrentApprovers } from '../../domain/gate/deadlines';
+import type { CoreServices } from '../../wiring/createCoreServices';
+import type { PendingDecision } from './PendingDecision';
+
+/** A gate can only be assigned to a user who may decide it. */
+export async function checkAssignee(
+  services: CoreServices,
+  { gate, viewer: { authors } }: PendingDecision,
+  assignee: string,
+): Promise<void> {
+  const { clock, members } = services;
+  const ownershipEntityRefs = await members
+    .getOwnershipRefs(assignee, { fresh: true })
+    .catch(() => {
+      throw new ServiceUnavailableError(
+        `The catalog is unavailable, so it is unknown whether ${assignee} can decide at this gate. Try again in a moment`,
+      );
+    });
+  if (!ownershipEntityRefs) {
+    throw new InputError(`The catalog has no user ${assignee}`);
+  }
+  const viewer = {
+    userEntityRef: assignee,
+    ownershipEntityRefs,
+    permitted: true,
+    authors,
+  };
+  const { mayDecide, reason } = getViewerPermissions(gate, viewer, clock.now());
+  if (!mayDecide) {
+    throw new InputError(`${assignee} can't decide at this gate: ${reason}`);
+  }
+}
+
+export function assertCanDecide(
+  { workload, gate, viewer, now }: PendingDecision,
+  { decision }: DecisionRequest,
+): void {
+  if (decision === 'withdraw') {
+    if (workload.stopping || !mayWithdraw(gate, viewer, now)) {
+      throw new ConflictError('You have no approval to withdraw');
+    }
+    return;
+  }
+  const permissions = workload.stopping
+    ? RUN_STOPPING_DENIAL
+    : getViewerPermissions(gate, viewer, now);
+  if (permissions.code === 'not-approver')
+    assertMembershipKnown(viewer, getCurrentApprovers(gate));
+  if (!permissions.mayDecide) {
+    throw toDenialError(permissions);
+  }
+  // An approval is sealed with its groups, and can't be given a second time.
+  if (decision === 'approve')
+    for (const refs of listRequiredMemberships(gate.terms))
+      assertMembershipKnown(viewer, refs);
+}
+
+/** If the gate's state prevents the decision, it is a conflict. If the person may not decide, it is forbidden. */
+function toDenialError({ code, reason }: ViewerPermissions): Error {
+  return code && ['resolved', 'expired', 'already-decided'].includes(code)
+    ? new ConflictError(reason)
+    : new NotAllowedError(reason);
+}
