@@ -1,4 +1,4 @@
-import { globSync, readFileSync } from 'node:fs';
+import { globSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { createMockDirectory } from '@backstage/backend-test-utils';
 import type { FileLink } from './readPage';
@@ -6,8 +6,6 @@ import { readSite, shownFile, type Site } from './readSite';
 import { writeSite } from './writeSite';
 
 const ROOT = resolve(__dirname, '../../../..');
-/** A page that has moved keeps only its title and one line with the link, and is not in the menu. */
-const POINTER = /^# .+\n\n.*\]\(.+\n$/;
 
 /** Lists the links that lead nowhere. */
 function deadLinks(root: string, { pages, pictures }: Site): string[] {
@@ -42,9 +40,7 @@ describe('the documents', () => {
       start,
       ...links.filter(file => file.startsWith('docs/')),
     ]);
-    const files = globSync('docs/**/*.md', { cwd: ROOT }).filter(
-      file => !POINTER.test(readFileSync(resolve(ROOT, file), 'utf8')),
-    );
+    const files = globSync('docs/**/*.md', { cwd: ROOT });
     expect([...menu].sort()).toEqual(files.sort());
   });
 });
