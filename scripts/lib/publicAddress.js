@@ -49,9 +49,7 @@ function addPublicAddress(folder, directory, repository) {
     const manifest = describe(JSON.parse(text), directory, repository);
     return `${JSON.stringify(manifest, null, 2)}\n`;
   });
-  for (const name of ['README.md', 'CHANGELOG.md']) {
-    change(name, text => withWholeLinks(text, directory, repository));
-  }
+  change('README.md', text => withWholeLinks(text, directory, repository));
 }
 
 module.exports = { addPublicAddress };

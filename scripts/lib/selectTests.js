@@ -39,7 +39,7 @@ const ONLY_CHECKED = [
 const TEST_FILE = /\.(test|spec)\.tsx?$/;
 
 const PACKAGED = [
-  /^plugins\/[^/]+\/(?!src\/|dev\/|CHANGELOG)/,
+  /^plugins\/[^/]+\/(?!src\/|dev\/)/,
   /^plugins\/[^/]+\/src\/(index|alpha|plugin|module)\.tsx?$/,
   ...inBackend('src/core/kube/clientNode.ts'),
 ];

@@ -12,7 +12,6 @@ const README = `[Gates](../../docs/gates.md#who) [API](src/openapi.yaml) [here](
 const FILES = {
   'package.json': '{\n  "name": "a",\n  "license": "Apache-2.0"\n}\n',
   'README.md': README,
-  'CHANGELOG.md': '- [Health](../../docs/health.md)\n',
 };
 
 /** The files of a packed package, for one value of the setting. */
@@ -55,10 +54,6 @@ describe('the public address', () => {
         `[Gates](${page}/blob/HEAD/docs/gates.md#who) [API](${page}/blob/HEAD/plugins/a/src/openapi.yaml) [here](#install)
 [Argo](https://argoproj.github.io) ![a gate](${page}/raw/HEAD/docs/gate.png)
 `,
-      );
-      assert.equal(
-        files['CHANGELOG.md'],
-        `- [Health](${page}/blob/HEAD/docs/health.md)\n`,
       );
     });
   }
