@@ -22,12 +22,9 @@ const ALL = [
   'namespaces',
   'schedules',
   'steps',
-  'launch',
   'refund',
-  'replay',
   'insights',
   'history',
-  'card',
   'bundle',
   'lifetime',
   'stop',
@@ -35,8 +32,8 @@ const ALL = [
 ];
 /** It needs the cluster of `npm run cluster:up`. */
 const ON_CLUSTER = ['cluster'];
-/** These need `CHROME_PATH`, the path of a Chromium. */
-const IN_BROWSER = ['graph', 'log'];
+/** It needs `CHROME_PATH`, the path of a Chromium. */
+const IN_BROWSER = ['log'];
 /** It needs `PORTAL_URL` and `KUBECONFIG` of a running `npm start`. */
 const ON_PORTAL = ['openPages'];
 

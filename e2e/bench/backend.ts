@@ -12,9 +12,7 @@ export {
   agentWorkloadConditions,
   createAgentWorkloadConditionalDecision,
 } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/api/permissions/policyConditions';
-export type { GateEvaluation } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/policy/GateEvaluationStore';
 export { RegoEngine } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/policy/RegoEngine';
-export { replayPolicy } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/policies/replayPolicy';
 export { systemClock } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/runtime/Clock';
 export { KINDS } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/kinds';
 export { listWatch } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/kube/listWatch';

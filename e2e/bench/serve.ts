@@ -13,7 +13,7 @@ const PAGE = `<!doctype html>
 <html lang="en">
   <meta charset="utf-8" />
   <meta name="viewport" content="width=device-width, initial-scale=1" />
-  <title>Graph of a run</title>
+  <title>Log of a run</title>
   <link rel="stylesheet" href="/styles.css" />
   <div id="root"></div>
   <script type="module" src="/page.js"></script>

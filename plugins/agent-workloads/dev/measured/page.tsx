@@ -6,28 +6,15 @@ import {
 } from '@backstage/frontend-plugin-api';
 import { signalApiRef } from '@backstage/plugin-signals-react';
 import catalogPlugin from '@backstage/plugin-catalog/alpha';
-import {
-  AgentWorkloadsClient,
-  type AttemptView,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { AgentWorkloadsClient } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import plugin from '../../src/alpha';
 import { agentWorkloadsApiRef } from '../../src/api';
 import { FakeSignals } from '../../src/__testUtils__/FakeSignals';
 import { RecordedPortal } from '../RecordedPortal';
 import { signedIn } from '../signedIn';
-import { stepsOf, type RunOfSize } from './runs';
-import { watch } from './watch';
 
-/*
- * The plugin's real pages on recorded answers, for e2e/bench. `?shape=layers&steps=1000` sets the size of the run.
- * `window.refresh()` signals a change.
- */
+/* The plugin's real pages on recorded answers, for the benchmark `log`. */
 const query = new URLSearchParams(window.location.search);
-const steps = Number(query.get('steps'));
-const run: RunOfSize = {
-  shape: query.get('shape') === 'fan' ? 'fan' : 'layers',
-  steps,
-};
 /** Half of the lines are JSON, and some have colours. */
 const lineOf = (n: number) =>
   n % 2 === 0
@@ -35,8 +22,6 @@ const lineOf = (n: number) =>
         n % 997
       }}\n`
     : `\u001b[32mok\u001b[0m ${n} the prices of this page are complete\n`;
-let refreshes = 0;
-watch();
 
 const logClient = new AgentWorkloadsClient({
   discoveryApi: { getBaseUrl: async () => window.location.origin },
@@ -64,21 +49,7 @@ class MeasuredApi extends RecordedPortal {
     for (let first = 0; first < lines; first += 1000)
       yield Array.from({ length: 1000 }, (_, n) => lineOf(first + n)).join('');
   }
-
-  override async getAttempt(
-    ...args: Parameters<RecordedPortal['getAttempt']>
-  ): Promise<AttemptView> {
-    const view = await super.getAttempt(...args);
-    const nodes = steps ? stepsOf(run, refreshes) : view.nodes;
-    refreshes += 1;
-    return { ...view, nodes };
-  }
 }
-
-const signals = new FakeSignals();
-Object.assign(window, {
-  refresh: () => signals.send({ uid: query.get('uid') }),
-});
 
 const inMemory = createFrontendModule({
   pluginId: 'agent-workloads',
@@ -100,7 +71,11 @@ const aroundThePages = createFrontendModule({
     ApiBlueprint.make({
       name: 'signals',
       params: define =>
-        define({ api: signalApiRef, deps: {}, factory: () => signals }),
+        define({
+          api: signalApiRef,
+          deps: {},
+          factory: () => new FakeSignals(),
+        }),
     }),
   ],
 });
