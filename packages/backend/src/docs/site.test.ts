@@ -1,4 +1,4 @@
-import { globSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { createMockDirectory } from '@backstage/backend-test-utils';
 import type { FileLink } from './readPage';
