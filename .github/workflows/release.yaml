@@ -1,5 +1,5 @@
 # Pushing a version tag publishes a release. Starting the workflow by hand is a dry run, which leaves out the two jobs
-# that publish. CONTRIBUTING.md lists the settings that it needs. npm's trusted publishers refer to this file by name.
+# that publish. RELEASING.md lists the settings that it needs. npm's trusted publishers refer to this file by name.
 name: Release
 run-name: ${{ github.event_name == 'push' && 'Release' || 'Dry run of' }} ${{ github.ref_name }}
 on:

@@ -48,7 +48,7 @@ module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
           ...NAMESPACE_PRIMITIVES.map(property => ({
             property,
             message:
-              'Ask store.resolve what a namespace is, or use a function of core/kube/namespaces: see ARCHITECTURE.md',
+              'Ask store.resolve what a namespace is, or use a function of core/kube/namespaces: see core/kube/README.md',
           })),
         ],
       },
@@ -69,7 +69,7 @@ module.exports = require('@backstage/cli/config/eslint-factory')(__dirname, {
               '|',
             )})$/]:not(:has(Property[key.name='dryRun'][value.value=true]))`,
             message:
-              'This write begins or continues work. Make it through a function that calls the admission check: see ARCHITECTURE.md',
+              'This write begins or continues work. Make it through a function that calls the admission check: see core/admission/README.md',
           },
         ],
       },

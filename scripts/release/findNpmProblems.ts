@@ -26,7 +26,7 @@ function findProblem(
   // A dry run exchanges the workflow's identity for a token, but only the log says whether that worked.
   return stderr.includes('oidc Successfully retrieved and set token')
     ? undefined
-    : `npm didn't accept this workflow as a trusted publisher of ${name}. Add it with \`npm trust github\`, as CONTRIBUTING.md describes.`;
+    : `npm didn't accept this workflow as a trusted publisher of ${name}. Add it with \`npm trust github\`, as RELEASING.md describes.`;
 }
 
 function findTokenProblem(

@@ -18,8 +18,8 @@ const PATTERN = new RegExp(FETCHES.join('|'), 'g');
 /** Yarn links the workspaces to each other. */
 const WORKSPACE_FILES =
   /^(yarn\.lock|(e2e|(packages|plugins)\/[^/]+)\/package\.json)$/;
-/** The section of CONTRIBUTING.md that has the commands for after the first release. */
-const AFTER_RELEASE = /^### Edit the docs for the first release\n[^]*?^### /m;
+/** The section of RELEASING.md that has the commands for after the first release. */
+const AFTER_RELEASE = /^## Edit the docs for the first release\n[^]*?^## /m;
 
 function listFetches(text) {
   const joined = text.replace(/\\\n\s*/g, '');

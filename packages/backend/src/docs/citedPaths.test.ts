@@ -52,6 +52,7 @@ it('finds every repository path that the docs cite', () => {
       '*.md',
       'docs/**/*.md',
       '{e2e,packages/*,plugins/*,templates/*}/README.md',
+      'plugins/*/src/**/README.md',
     ],
     { cwd: ROOT },
   );

@@ -29,7 +29,7 @@ const UNDER_A_STOP: Record<Operation, Denial['result']> = {
 
 /**
  * The one check before every write that begins or continues work. The first denial is the answer, and an error holds.
- * ARCHITECTURE.md lists the writes, and a lint rule keeps other files from making them.
+ * README.md lists the writes, and a lint rule keeps other files from making them.
  */
 export function createAdmit(
   stops: Stops,

@@ -19,7 +19,7 @@ import type { Run } from '../run/Run';
 
 /**
  * A gate of the current attempt, from Argo's node and the record in the status. `classifyGates` decides its state once in
- * each reconcile. ARCHITECTURE.md has the diagram.
+ * each reconcile. README.md has the diagram.
  */
 export type ObservedGate =
   | OpeningGate
