@@ -312,6 +312,35 @@ function portalRights() {
   return constant('install/base/', 'PORTAL_RIGHTS', rights);
 }
 
+/** The parts of the CRDs' schemas that the backend compares with those of a cluster. */
+function crdSchemas() {
+  const outline = schema =>
+    schema && {
+      properties:
+        schema.properties &&
+        Object.fromEntries(
+          Object.entries(schema.properties).map(([key, field]) => [
+            key,
+            outline(field),
+          ]),
+        ),
+      items: outline(schema.items),
+      additionalProperties: outline(schema.additionalProperties),
+      enum: schema.enum,
+      maxLength: schema.maxLength,
+      maxItems: schema.maxItems,
+      maxProperties: schema.maxProperties,
+      maximum: schema.maximum,
+    };
+  const schemas = CRDS.map(([kind, name]) => {
+    const crd = parse(read(COMMON, 'crds', name));
+    const { spec, status } =
+      crd.spec.versions[0].schema.openAPIV3Schema.properties;
+    return [kind, outline({ properties: { spec, status } })];
+  });
+  return constant('crds/', 'CRD_SCHEMAS', Object.fromEntries(schemas));
+}
+
 async function main() {
   const check = process.argv.includes('--check');
   const policy = {
@@ -337,7 +366,8 @@ async function main() {
     [`${BACKEND}/src/core/config/configKeys.generated.ts`]:
       configKeys(configSchemas),
     ...referencePages(configSchemas),
-    [`${BACKEND}/src/features/setup/rights.generated.ts`]: portalRights(),
+    [`${BACKEND}/src/core/kube/manifests/rights.generated.ts`]: portalRights(),
+    [`${BACKEND}/src/core/kube/manifests/schemas.generated.ts`]: crdSchemas(),
     ...(await fileSchemas()),
   };
   const isStale = ([file, text]) =>

@@ -22,7 +22,7 @@ const WRITERS = [
   'core/domain/workload/{gates/gateStatus,sentBack}.ts',
   'core/kube/{KubeGateResolver,stopWorkflow}.ts',
   'features/emergencyStop/terminateRunning.ts',
-  'features/retry/{retryRun,findClusterRefusal,operators/writeRepair}.ts',
+  'features/retry/{retryRun,operators/writeRepair}.ts',
 ];
 /** Each tells only a part of what a namespace is. */
 const NAMESPACE_PRIMITIVES =

@@ -131,7 +131,7 @@ it('says what an older role lacks, and lists the CronWorkflows once it is applie
   expect([items, incomplete?.length]).toEqual([[], 1]);
   const setup = await petra.ask('/agent-workloads/setup');
   expect(await setup.text()).toContain(
-    `The ClusterRole ${ROLE} needs list and watch on cronworkflows`,
+    'They lack list cronworkflows.argoproj.io, watch cronworkflows.argoproj.io',
   );
 
   await applyCurrentRole();

@@ -123,8 +123,6 @@ export function describeSuspensions(argo: () => ArgoCluster): void {
     });
     // No backend would remove its finalizer.
     retried.metadata.finalizers = [];
-    await store().replaceWorkflow(retried, { dryRun: true });
-    expect((await argo().read(name)).status?.phase).toBe('Failed');
     await store().replaceWorkflow(retried);
     // Argo frees an ended run's slot a second later. It postpones a run that is reset before that, and keeps it Pending
     // until the suspension is lifted.

@@ -16,13 +16,14 @@ export function connect(
   cluster: Omit<ClusterConfig, 'name'>,
   namespace: string,
   lease = { namespace, name: 'engine-tests' },
+  clock = systemClock,
 ): ReturnType<typeof connectCluster> {
   return connectCluster({
     cluster: { name: 'test', ...cluster },
     namespaces: [namespace],
     clusterTemplates: false,
     lease,
-    clock: systemClock,
+    clock,
     logger: SILENT,
   });
 }

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { KubeConfig } from '@kubernetes/client-node';
 import { parse } from 'yaml';
 import { EmbeddedCluster, type EmbeddedOptions } from '../EmbeddedCluster';
-import { KubeHttp, type TestBackendOptions } from './backend';
+import { type Clock, KubeHttp, type TestBackendOptions } from './backend';
 import { connect } from './connect';
 import type { PortalTarget } from './PortalTarget';
 import { startOperator } from './startOperator';
@@ -14,7 +14,8 @@ const CRDS = join(__dirname, '../../../plugins/agent-workloads-common/crds');
 
 /** Starts an embedded cluster, and a portal that reconciles one empty namespace of it. */
 export async function openEmbeddedPortal(
-  options: EmbeddedOptions & Pick<TestBackendOptions, 'clock' | 'config'>,
+  options: EmbeddedOptions &
+    Pick<TestBackendOptions, 'clock' | 'config'> & { storeClock?: Clock },
 ): Promise<PortalTarget> {
   const cluster = new EmbeddedCluster();
   const folder = await mkdtemp(join(tmpdir(), 'contract-control-'));
@@ -35,6 +36,8 @@ export async function openEmbeddedPortal(
   const connection = connect(
     { access: { kind: 'kubeconfig', path } },
     NAMESPACE,
+    undefined,
+    options.storeClock,
   );
   const portal = await startOperator(connection, {
     instance: 'control',

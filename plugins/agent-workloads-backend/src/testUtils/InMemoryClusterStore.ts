@@ -30,6 +30,7 @@ import type {
   CachedKind,
   ResolvedNamespace,
 } from '../core/kube/namespaces/ResolvedNamespace';
+import type { StopOptions } from '../core/kube/KubeHttp';
 import { resolveNamespace } from '../core/kube/namespaces/resolveNamespace';
 import { withDecision } from '../core/kube/withDecision';
 import { InMemoryCache } from './InMemoryCache';
@@ -56,6 +57,8 @@ export class InMemoryClusterStore implements ClusterStore {
   readonly clusterUid: string;
   problem: string | undefined;
   writeProblem: string | undefined;
+  /** Unlike the real store, this one doesn't refuse writes because of it. */
+  manifestProblem: string | undefined;
   /** Tests may change it, and then call `namespaceChanged`. */
   namespaces: string[];
   /** With a namespace selector, an empty list means none. */
@@ -343,10 +346,9 @@ export class InMemoryClusterStore implements ClusterStore {
   async replaceStatus(
     seen: AgentWorkload,
     status: AgentWorkloadStatus,
-    options?: { dryRun: boolean },
+    _options?: StopOptions,
   ): Promise<AgentWorkload> {
     const current = this.#current('AgentWorkload', seen) as AgentWorkload;
-    if (options?.dryRun) return { ...current, status };
     this.#write('replaceStatus');
     return this.#store({ ...current, status });
   }
@@ -376,12 +378,8 @@ export class InMemoryClusterStore implements ClusterStore {
     }
   }
 
-  async replaceWorkflow(
-    workflow: Workflow,
-    options?: { dryRun: boolean },
-  ): Promise<Workflow> {
+  async replaceWorkflow(workflow: Workflow): Promise<Workflow> {
     this.#current('Workflow', workflow);
-    if (options?.dryRun) return workflow;
     this.#write('replaceWorkflow');
     return this.#store(workflow);
   }

@@ -4,6 +4,7 @@ import type { Cluster } from '../core/wiring/edges';
 import { KubeGateResolver } from '../core/kube/KubeGateResolver';
 import { aMarker } from './aMarker';
 import { InMemoryLeaseNote } from './InMemoryLeaseNote';
+import { aServedSchema } from './aServedSchema';
 
 /** A Lease for leader election in memory. */
 export function aLeaseLock(): LeaseLock {
@@ -32,7 +33,10 @@ export function aConnection(store: ClusterStore): Cluster {
     marker: aMarker().marker,
     stopNote: new InMemoryLeaseNote(),
     revocationNote: new InMemoryLeaseNote(),
-    apiFetch: async () => ({ status: 200, body: { items: [] } }),
+    apiFetch: async () => ({
+      status: 200,
+      body: { ...aServedSchema(), items: [] },
+    }),
     provisioner: undefined,
   };
 }

@@ -99,7 +99,7 @@ export const ScheduleList = (props: {
   );
 };
 
-/** An older role can't read CronWorkflows in any namespace, and breaks nothing else. So only a whole cluster gets a warning. */
+/** A namespace whose CronWorkflows can't be read still shows its runs. So only a whole cluster gets a warning. */
 function Gaps({ gaps }: { gaps: readonly Gap[] }) {
   const t = useText();
   const namespaces = gaps.filter(gap => gap.namespace);

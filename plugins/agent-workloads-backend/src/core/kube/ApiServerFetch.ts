@@ -3,6 +3,12 @@ export interface Schema {
   'x-kubernetes-group-version-kind'?: Array<{ kind: string }>;
   properties?: Record<string, Schema>;
   items?: Schema;
+  additionalProperties?: Schema;
+  enum?: unknown[];
+  maxLength?: number;
+  maxItems?: number;
+  maxProperties?: number;
+  maximum?: number;
 }
 
 /** What is missing, and the commands that repair it. */

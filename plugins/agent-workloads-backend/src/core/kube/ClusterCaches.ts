@@ -23,6 +23,7 @@ import { listsClusterTemplates } from '../domain/pipeline/connected/listedTempla
 import type { Connection } from '../domain/pipeline/connected/Connection';
 import { filterExternalWorkflows } from './filterExternalWorkflows';
 import { ClusterIdentity } from './ClusterIdentity';
+import type { ManifestCheck } from './manifests/ManifestCheck';
 import type { PatternStatus } from './patterns/PatternStatus';
 import type { ConnectionPattern } from '../domain/pipeline/connected/patterns';
 import { evictRecordedWorkflows } from './evictRecordedWorkflows';
@@ -31,6 +32,7 @@ export interface ClusterStoreOptions extends ClusterWatchesOptions {
   name: string;
   clusterTemplates: boolean;
   lease: { readonly problem: string | undefined };
+  manifests: ManifestCheck;
   /** Reads runs whose nodes are not in their Workflow. */
   readHydrated?: ReadHydrated;
 }
@@ -44,7 +46,7 @@ export class ClusterCaches {
   readonly workflows: ObjectCache<Workflow>;
   /** Other Workflows of connected namespaces, from their first gate, or with `showAllRuns` their start, until their end is recorded. */
   readonly externalWorkflows: ObjectCache<Workflow>;
-  /** Only of connections with `showAllRuns`. An older role can't read them, so nothing else may wait for this cache. */
+  /** Only of connections with `showAllRuns`. */
   readonly cronWorkflows: ObjectCache<CronWorkflow>;
   readonly templates: ObjectCache<WorkflowTemplate>;
   /** Only if config allows ClusterWorkflowTemplates in environments. */
@@ -53,7 +55,6 @@ export class ClusterCaches {
   readonly connectedClusterTemplates?: ObjectCache<WorkflowTemplate>;
   /** ConfigMaps named ENVIRONMENT_CONFIGMAP. */
   readonly environments: ObjectCache<ConfigMap>;
-  /** Workloads run without it: clusters with an older installation have no schedules. */
   readonly schedules: ScheduleStore;
 
   protected readonly api: KubeApi;
@@ -62,6 +63,7 @@ export class ClusterCaches {
   readonly #watches: ClusterWatches;
   readonly #externalWatch: ConnectedWatch<Workflow>;
   readonly #hydrated: HydratedWorkflows[] = [];
+  #isStopped = false;
 
   constructor(options: ClusterStoreOptions) {
     this.#options = options;
@@ -69,7 +71,10 @@ export class ClusterCaches {
     this.name = options.name;
     const watches = new ClusterWatches(options);
     this.#watches = watches;
-    this.#identity = new ClusterIdentity(options, () => watches.start());
+    this.#identity = new ClusterIdentity(
+      options,
+      () => void this.#startWatches(),
+    );
     this.workloads = watches.namespaced(KINDS.workloads);
     this.workflows = this.#withOffloadedNodes(
       watches.namespaced(KINDS.workflows),
@@ -113,6 +118,11 @@ export class ClusterCaches {
   /** Why the backend may not write to this cluster, e.g. because another installation holds it. */
   get writeProblem(): string | undefined {
     return this.#options.lease.problem;
+  }
+
+  /** Why only stops are written to this cluster: its CRDs or roles are outdated, or were never read. */
+  get manifestProblem(): string | undefined {
+    return this.#options.manifests.problem;
   }
 
   /** Says what a namespace is, and whether the caches of these kinds have it. By default, those that a run needs. */
@@ -169,7 +179,8 @@ export class ClusterCaches {
 
   /**
    * Called when the backend starts or stops watching a namespace. Unwatched objects are not cached, but may exist. With a
-   * pattern, it is also called when the namespace's owner or its state changes.
+   * pattern, it is also called when the namespace's owner or its state changes. It is called for all namespaces when
+   * `manifestProblem` ends.
    */
   onNamespaceChange(listener: (namespace: string) => void): () => void {
     return this.#watches.onNamespaceChange(listener);
@@ -186,7 +197,9 @@ export class ClusterCaches {
   }
 
   async stop(): Promise<void> {
+    this.#isStopped = true;
     this.#identity.stop();
+    this.#options.manifests.stop();
     this.#hydrated.forEach(cache => cache.stop());
     await this.#watches.stop();
   }
@@ -199,6 +212,24 @@ export class ClusterCaches {
   /** Changes whenever `externalWorkflows` may have missed the end of a run. */
   countExternalLists(namespace: string): number {
     return this.#externalWatch.countLists(namespace);
+  }
+
+  /** Controllers wait for the caches, so none acts before the manifests have been checked. */
+  async #startWatches(): Promise<void> {
+    const { manifests } = this.#options;
+    const { connections } = this;
+    this.onNamespaceChange(name => manifests.onNamespaceChange(name));
+    await manifests.start({
+      connections,
+      listNamespaces: () =>
+        this.watchesAll ? ['', ...connections.keys()] : this.namespaces,
+      onRecovered: () => {
+        const used = this.workloads.list().map(each => each.metadata.namespace);
+        for (const name of new Set([...connections.keys(), ...used]))
+          this.#watches.notifyListeners(name);
+      },
+    });
+    if (!this.#isStopped) this.#watches.start();
   }
 
   /** Adds nodes to the runs that the API server shows without them. */

@@ -86,7 +86,7 @@ export class ClusterWatches {
         ...options,
         connections,
         findPattern: namespace => this.findPattern(namespace),
-        onNamespaceChange: namespace => this.#notifyListeners(namespace),
+        onNamespaceChange: namespace => this.notifyListeners(namespace),
       });
     const { namespaceSelector: labelSelector } = options;
     if (labelSelector === undefined) return;
@@ -301,7 +301,7 @@ export class ClusterWatches {
     const watches = this.#factories.map(factory => factory.open(namespace));
     this.#watches.set(namespace, watches);
     watches.forEach(watch => watch.start());
-    this.#notifyListeners(namespace);
+    this.notifyListeners(namespace);
   }
 
   /** Only stops the watches: the objects may still exist. */
@@ -313,10 +313,10 @@ export class ClusterWatches {
     this.#stopping.add(stopped);
     void stopped.finally(() => this.#stopping.delete(stopped));
     this.#factories.forEach(factory => factory.close(namespace));
-    this.#notifyListeners(namespace);
+    this.notifyListeners(namespace);
   }
 
-  #notifyListeners(namespace: string): void {
+  notifyListeners(namespace: string): void {
     for (const listener of this.#listeners) listener(namespace);
   }
 

@@ -2,7 +2,12 @@ import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloa
 import type { ObjectRef } from './storedObjects';
 import type { NewObject, WriteOptions } from './ClusterObjects';
 import { hasStatus, KubeApiError, translateError } from './errors';
-import type { KubeHttp, KubeRequest, RetryOptions } from './KubeHttp';
+import type {
+  KubeHttp,
+  KubeRequest,
+  RetryOptions,
+  StopOptions,
+} from './KubeHttp';
 import { KINDS, buildResourcePath, type KindInfo } from './kinds';
 
 /** Objects can be large. */
@@ -109,7 +114,7 @@ export class KubeApi {
     kind: KindInfo,
     object: NewObject,
     subresource?: 'status',
-    options?: Partial<WriteOptions> & RetryOptions,
+    options?: Partial<WriteOptions> & RetryOptions & StopOptions,
   ): Promise<T> {
     const { namespace, name } = object.metadata;
     const part = subresource ? 'the status of ' : '';
@@ -121,6 +126,7 @@ export class KubeApi {
         query: toWriteQuery(options),
         body: object,
         noRetry: options?.noRetry,
+        isStop: options?.isStop,
       },
     );
   }
@@ -130,7 +136,7 @@ export class KubeApi {
     kind: KindInfo,
     ref: PartialObjectRef,
     patch: object,
-    options?: Partial<WriteOptions>,
+    options?: Partial<WriteOptions> & StopOptions,
   ): Promise<T> {
     return this.call(`changing ${formatObjectName(kind, ref)}`, {
       method: 'PATCH',
@@ -138,6 +144,7 @@ export class KubeApi {
       query: toWriteQuery(options),
       contentType: 'application/merge-patch+json',
       body: patch,
+      isStop: options?.isStop,
     });
   }
 

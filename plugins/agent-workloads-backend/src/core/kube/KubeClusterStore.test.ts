@@ -15,6 +15,11 @@ import {
   READ_ONLY,
 } from '../../testUtils/aConnectedNamespace';
 import { getClusterTemplates } from './templates';
+import {
+  aServedSchema,
+  SCHEMA_PATH,
+  withoutDoubt,
+} from '../../testUtils/aServedSchema';
 import { connectCluster, type ConnectOptions } from './connectCluster';
 import { until } from '../../testUtils/until';
 
@@ -27,12 +32,13 @@ interface Seen {
 }
 type Answer = [number, unknown] | ((response: ServerResponse) => void);
 
-/** An API server that gives a test's answers and records the requests. */
+/** An API server that gives a test's answers and records the requests, except those of the manifests' check. */
 async function anApi(
   answer: (seen: Seen) => Answer,
   options: Partial<ConnectOptions> = {},
 ) {
   const seen: Seen[] = [];
+  const served = { schema: aServedSchema() };
   const server = createServer(async (request: IncomingMessage, response) => {
     const chunks: Buffer[] = [];
     for await (const chunk of request) chunks.push(chunk);
@@ -44,8 +50,11 @@ async function anApi(
       contentType: request.headers['content-type'],
       body: JSON.parse(Buffer.concat(chunks).toString() || '{}'),
     };
-    seen.push(asked);
-    const answered = answer(asked);
+    const isCheck =
+      asked.path === SCHEMA_PATH ||
+      (asked.path.endsWith('/selfsubjectaccessreviews') && !asked.body.kind);
+    if (!isCheck) seen.push(asked);
+    const answered: Answer = isCheck ? [200, served.schema] : answer(asked);
     if (typeof answered === 'function') {
       answered(response);
       return;
@@ -77,7 +86,7 @@ async function anApi(
     server.closeAllConnections();
     await new Promise(resolve => server.close(resolve));
   };
-  return { ...connection, seen, close };
+  return { ...connection, seen, served, close };
 }
 
 const REF = { namespace: 'demo', name: 'competitors' };
@@ -430,7 +439,7 @@ it('fills its caches, sees changes, and comes back when the server was away', as
 }, 20_000);
 
 it.each([403, 404])(
-  'reads workloads from a cluster that answers %i for schedules, and says what to do',
+  'reads workloads from a cluster that answers %i for schedules',
   async code => {
     const api = await anApi(({ path, query }) => {
       if (path.endsWith('/agentworkloadschedules')) return status(code);
@@ -444,9 +453,6 @@ it.each([403, 404])(
       () => workloads.synced && schedules.cache.problem !== undefined,
     );
     expect(workloads.problem).toBeUndefined();
-    expect(schedules.cache.getNamespaceProblem('demo')?.message).toContain(
-      'apply install/base again',
-    );
     await api.close();
   },
 );
@@ -523,6 +529,43 @@ it('sends no write of any kind while another portal holds the cluster', async ()
   expect(api.seen.filter(({ method }) => method !== 'GET')).toMatchObject([
     { body: { kind: 'SelfSubjectAccessReview' } },
   ]);
+});
+
+it('sends only stops while the CRDs are outdated, and still reads', async () => {
+  const api = await anApi(({ query }) =>
+    query.has('watch')
+      ? () => {}
+      : [200, { items: [], metadata: { uid: 'uid', resourceVersion: '1' } }],
+  );
+  const { store, seen, served } = api;
+  served.schema = aServedSchema(withoutDoubt);
+  store.start();
+  await until(() => store.workloads.synced);
+  const gate = aGate();
+  const workload = aWorkload({ status: { gates: [gate] } });
+  for (const write of [
+    () => store.createWorkload(workload, { dryRun: false }),
+    () => store.appendDecision(workload, gate, aDecision(gate)),
+    () => store.replaceStatus(workload, {}),
+    () => store.createWorkflow(aWorkflow()),
+    () => store.replaceWorkflow(aWorkflow()),
+    () => store.patchWorkflow(REF, []),
+  ])
+    await expect(write()).rejects.toMatchObject({
+      name: 'ServiceUnavailableError',
+      message: store.manifestProblem,
+    });
+  await store.replaceStatus(workload, {}, { isStop: true });
+  await store.patchWorkflow(REF, [], { isStop: true });
+  await store.setFinalizers('Workflow', aWorkflow(), []);
+  await store.deleteWorkflow(REF, 'uid');
+  await api.stopNote.write('[]', undefined);
+  await api.close();
+  expect(
+    seen
+      .filter(({ method }) => method !== 'GET')
+      .map(({ method, query }) => `${method} ${query}`.trim()),
+  ).toEqual(['PUT fieldValidation=Strict', 'PATCH', 'PATCH', 'DELETE', 'POST']);
 });
 
 describe("a run's file with an attachment", () => {

@@ -10,6 +10,7 @@ import type { Workflow } from '../domain/argo/types';
 import type { NewEvent, NewWorkload, ObjectRef } from './storedObjects';
 import { EventRecorder } from './EventRecorder';
 import { isFailedPatchTest, translateError } from './errors';
+import type { StopOptions } from './KubeHttp';
 import { KINDS, buildResourcePath } from './kinds';
 import { withDecision } from './withDecision';
 import { createRunFile } from './createRunFile';
@@ -77,13 +78,13 @@ export class KubeClusterStore extends ClusterReader {
   replaceStatus(
     observed: AgentWorkload,
     status: AgentWorkloadStatus,
-    options?: { dryRun: boolean },
+    options?: StopOptions,
   ): Promise<AgentWorkload> {
     return this.api.replace(
       KINDS.workloads,
       { ...observed, status },
       'status',
-      { ...options, noRetry: !options?.dryRun },
+      { ...options, noRetry: true },
     );
   }
 
@@ -100,6 +101,7 @@ export class KubeClusterStore extends ClusterReader {
   async patchWorkflow(
     ref: ObjectRef,
     patch: readonly object[],
+    options?: StopOptions,
   ): Promise<Workflow> {
     this.#assertWritable(ref);
     try {
@@ -108,6 +110,7 @@ export class KubeClusterStore extends ClusterReader {
         path: buildResourcePath(KINDS.workflows, ref),
         contentType: 'application/json-patch+json',
         body: patch,
+        ...options,
         noRetry: true,
       });
     } catch (error) {
@@ -118,14 +121,10 @@ export class KubeClusterStore extends ClusterReader {
   }
 
   /** Replaces a Workflow if its resourceVersion is still that of `workflow`. */
-  async replaceWorkflow(
-    workflow: Workflow,
-    options?: { dryRun: boolean },
-  ): Promise<Workflow> {
+  async replaceWorkflow(workflow: Workflow): Promise<Workflow> {
     this.#assertWritable(workflow.metadata);
     return this.api.replace(KINDS.workflows, workflow, undefined, {
-      ...options,
-      noRetry: !options?.dryRun,
+      noRetry: true,
     });
   }
 
@@ -138,7 +137,8 @@ export class KubeClusterStore extends ClusterReader {
     const { uid, resourceVersion } = observed.metadata;
     const info = kind === 'Workflow' ? KINDS.workflows : KINDS.workloads;
     const patch = { metadata: { uid, resourceVersion, finalizers } };
-    await this.api.merge(info, observed.metadata, patch);
+    // A finalizer would keep a deleted run going, and a stopped run's pods alive.
+    await this.api.merge(info, observed.metadata, patch, { isStop: true });
   }
 
   /** With a `resourceVersion`, it does nothing if the workload has changed since. */

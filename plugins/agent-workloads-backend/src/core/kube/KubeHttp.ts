@@ -23,7 +23,15 @@ export interface RetryOptions {
   noRetry?: boolean;
 }
 
-export interface KubeRequest extends RetryOptions {
+export interface StopOptions {
+  /** The write only ends a run or records its end, so it is sent even while the cluster's manifests are outdated. */
+  isStop?: boolean;
+}
+
+/** Runs before each write, and returns the request to send. If it rejects, nothing is sent. */
+export type WriteGuard = (request: KubeRequest) => Promise<KubeRequest>;
+
+export interface KubeRequest extends RetryOptions, StopOptions {
   method?: keyof typeof HttpMethod;
   path: string;
   query?: Record<string, string | undefined>;
@@ -54,7 +62,7 @@ export class KubeHttp {
   readonly #load: () => KubeConfig;
   #config: KubeConfig | undefined;
   #reloadedAt = 0;
-  readonly #beforeWrite: (() => Promise<void>) | undefined;
+  readonly #beforeWrite: WriteGuard | undefined;
   readonly #onForbidden: ((namespace: string) => void) | undefined;
   readonly #library = new clientNode.IsomorphicFetchHttpLibrary();
   readonly #authenticate = createAuthenticator();
@@ -63,13 +71,12 @@ export class KubeHttp {
   /**
    * `load` runs before the first request, and again after it failed or the server rejects the
    * credentials: client-node caches a plugin's credentials forever if they have no expiry.
-   * `beforeWrite` runs before each write. If it rejects, the write is not sent.
    * `onForbidden` learns the namespace of each request that the server refuses with a 403.
    */
   constructor(
     load: () => KubeConfig,
     options: {
-      beforeWrite?: () => Promise<void>;
+      beforeWrite?: WriteGuard;
       onForbidden?: (namespace: string) => void;
     } = {},
   ) {
@@ -79,9 +86,10 @@ export class KubeHttp {
   }
 
   /** Rejects with KubeApiError if the server refuses, and with the network's error otherwise. */
-  async request<T>(request: KubeRequest): Promise<T> {
-    const { method = 'GET', storesNothing } = request;
-    if (method !== 'GET' && !storesNothing) await this.#beforeWrite?.();
+  async request<T>(wanted: KubeRequest): Promise<T> {
+    const { method = 'GET', storesNothing } = wanted;
+    const isWrite = method !== 'GET' && !storesNothing;
+    const request = (isWrite && (await this.#beforeWrite?.(wanted))) || wanted;
     const timeout = AbortSignal.timeout(TIMEOUT_MS);
     const signal = request.signal
       ? AbortSignal.any([request.signal, timeout])

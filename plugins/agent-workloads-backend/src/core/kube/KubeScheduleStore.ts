@@ -14,7 +14,6 @@ export class KubeScheduleStore {
   readonly #api: KubeApi;
 
   constructor(
-    /** Stays empty, with a problem, in a cluster whose installation is too old for schedules. */
     readonly cache: ObjectCache<AgentWorkloadSchedule>,
     api: KubeApi,
   ) {

@@ -5,13 +5,14 @@ import { connectArgoServer } from './argoServer/connectArgoServer';
 import type { ClusterWatchesOptions } from './ClusterWatches';
 import { createApiServerFetch } from './createApiServerFetch';
 import { KubeClusterStore } from './KubeClusterStore';
-import { KubeHttp } from './KubeHttp';
+import { KubeHttp, type WriteGuard } from './KubeHttp';
 import { KubeLease } from './KubeLease';
 import { KubeRestoreMarker } from './KubeRestoreMarker';
 import { KubeGateResolver } from './KubeGateResolver';
 import { loadKubeConfig } from './loadKubeConfig';
 import { formatWatchScope, type InstanceIdentity } from './InstanceIdentity';
 import { KubeLeaseNote } from './KubeLeaseNote';
+import { ManifestCheck } from './manifests/ManifestCheck';
 
 /** A cluster that is ready to start. */
 export interface ClusterConnection {
@@ -22,6 +23,8 @@ export interface ClusterConnection {
   marker: KubeRestoreMarker;
   stopNote: KubeLeaseNote;
   revocationNote: KubeLeaseNote;
+  /** Every client that changes the cluster must use it. */
+  beforeWrite: WriteGuard;
   /** Queries the API server. Changes nothing, so it needs no lease. */
   apiFetch: ReturnType<typeof createApiServerFetch>;
 }
@@ -54,7 +57,18 @@ export function connectCluster(options: ConnectOptions): ClusterConnection {
     identity: identity && { ...identity, watches: formatWatchScope(options) },
     logger,
   });
-  const beforeWrite = identity && (() => lease.assertMayWrite());
+  const assertOwner = async () => identity && lease.assertMayWrite();
+  const apiFetch = createApiServerFetch(new KubeHttp(load));
+  const manifests = new ManifestCheck({
+    cluster: name,
+    apiFetch,
+    clock: options.clock,
+    logger,
+  });
+  const beforeWrite: WriteGuard = async request => {
+    await assertOwner();
+    return manifests.guard(request);
+  };
   const http = new KubeHttp(load, { beforeWrite, onForbidden });
   const server =
     argoServer && connectArgoServer(name, argoServer, load, beforeWrite);
@@ -63,6 +77,7 @@ export function connectCluster(options: ConnectOptions): ClusterConnection {
     name,
     http,
     lease,
+    manifests,
     logger,
     readHydrated: server && ((ref, uid) => server.read(ref, uid)),
   });
@@ -80,7 +95,7 @@ export function connectCluster(options: ConnectOptions): ClusterConnection {
     marker: new KubeRestoreMarker({
       http,
       at: options.lease,
-      assertOwner: async () => beforeWrite?.(),
+      assertOwner,
     }),
     stopNote: new KubeLeaseNote({
       http,
@@ -94,6 +109,7 @@ export function connectCluster(options: ConnectOptions): ClusterConnection {
       suffix: 'revocations',
       annotation: 'agent-workloads.io/revocations',
     }),
-    apiFetch: createApiServerFetch(new KubeHttp(load)),
+    beforeWrite,
+    apiFetch,
   };
 }

@@ -4,7 +4,7 @@ import type { Clock } from '../runtime/Clock';
 import type { ProvisionerAccess } from '../config/clusterConfig';
 import type { ClusterObjects } from './ClusterObjects';
 import type { ClusterStore } from './ClusterStore';
-import { KubeHttp } from './KubeHttp';
+import { KubeHttp, type WriteGuard } from './KubeHttp';
 import { KubeObjects } from './KubeObjects';
 import { loadKubeConfig } from './loadKubeConfig';
 
@@ -13,19 +13,16 @@ export function connectProvisioner(
   cluster: ClusterConfig,
   options: {
     store: Pick<ClusterStore, 'clusterUid'>;
-    /** Checked before each write. */
-    lease?: { assertMayWrite(): Promise<void> };
+    beforeWrite?: WriteGuard;
     clock: Clock;
   },
 ): ClusterObjects | undefined {
-  const { store, lease, clock } = options;
+  const { store, beforeWrite, clock } = options;
   if (!cluster.provisioner) return undefined;
   const { provisioner } = cluster;
   const http = new KubeHttp(
     () => buildProvisionerKubeConfig(cluster, provisioner),
-    {
-      beforeWrite: lease && (() => lease.assertMayWrite()),
-    },
+    { beforeWrite },
   );
   return new KubeObjects({
     http,

@@ -18,8 +18,6 @@ export interface KindInfo {
   /** Replaces `labelSelector` in lists. The watch still reports the objects that it leaves out. */
   listLabelSelector?: string;
   fieldSelector?: string;
-  /** The backend can't read it until an administrator applies the current roles and CRDs. */
-  isNew?: boolean;
 }
 
 /** A kind whose objects are in namespaces. Its plural is that of Kubernetes. */
@@ -35,7 +33,7 @@ const clusterScopedKind = (apiVersion: string, kind: string): KindInfo => ({
 
 export const KINDS = {
   workloads: namespacedKind(API_VERSION, KIND),
-  schedules: { ...namespacedKind(API_VERSION, SCHEDULE_KIND), isNew: true },
+  schedules: namespacedKind(API_VERSION, SCHEDULE_KIND),
   workflows: {
     ...namespacedKind(ARGO_API_VERSION, 'Workflow'),
     labelSelector: LABELS.workloadUid,
@@ -47,10 +45,7 @@ export const KINDS = {
     listLabelSelector: `!${LABELS.workloadUid},workflows.argoproj.io/completed!=true`,
   },
   templates: namespacedKind(ARGO_API_VERSION, 'WorkflowTemplate'),
-  cronWorkflows: {
-    ...namespacedKind(ARGO_API_VERSION, 'CronWorkflow'),
-    isNew: true,
-  },
+  cronWorkflows: namespacedKind(ARGO_API_VERSION, 'CronWorkflow'),
   clusterTemplates: clusterScopedKind(
     ARGO_API_VERSION,
     'ClusterWorkflowTemplate',

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import type { ObjectMeta } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { hasStatus, KubeApiError, type KubeStatus } from './errors';
+import { KubeApiError, type KubeStatus } from './errors';
 import type { KubeHttp } from './KubeHttp';
-import { buildResourcePath, KINDS, type KindInfo } from './kinds';
+import { buildResourcePath, type KindInfo } from './kinds';
 import { listPages } from './listPages';
 import type { ListWatch, WatchEvent } from './WatchLoop';
 import { compactForCache } from './compactForCache';
@@ -53,14 +53,10 @@ export function listWatch<T extends { metadata: ObjectMeta }>(
         ...selectors,
         labelSelector: kind.listLabelSelector ?? kind.labelSelector,
       };
-      try {
-        for await (const page of listPages<T>(http, { path, query, signal })) {
-          const kept = page.items.filter(item => keep?.(item, false) ?? true);
-          for (const item of kept) items.push(named(item));
-          resourceVersion = page.metadata?.resourceVersion ?? '';
-        }
-      } catch (error) {
-        throw kind.isNew ? explainOldInstall(error, kind) : error;
+      for await (const page of listPages<T>(http, { path, query, signal })) {
+        const kept = page.items.filter(item => keep?.(item, false) ?? true);
+        for (const item of kept) items.push(named(item));
+        resourceVersion = page.metadata?.resourceVersion ?? '';
       }
       return { items, resourceVersion };
     },
@@ -91,20 +87,4 @@ export function listWatch<T extends { metadata: ObjectMeta }>(
       );
     },
   };
-}
-
-/** A new kind needs the CRD and the roles of the current `install/base`. */
-function explainOldInstall(error: unknown, info: KindInfo): unknown {
-  if (!hasStatus(error, 403, 404)) return error;
-  if (info !== KINDS.cronWorkflows)
-    return new Error(
-      `The cluster does not offer the resource ${info.kind} yet. Ask a cluster administrator to apply install/base again`,
-      { cause: error },
-    );
-  return new Error(
-    hasStatus(error, 403)
-      ? "The backend isn't allowed to read CronWorkflows. The Setup page says what an administrator must apply"
-      : "The cluster doesn't have Argo's CRD for CronWorkflows",
-    { cause: error },
-  );
 }

@@ -22,12 +22,16 @@ export async function stopWorkflow(
     !live.spec.suspend;
   if (isHeld ? live.status?.finishedAt : isStopping) return false;
   try {
-    await store.patchWorkflow(ref, [
-      { op: 'test', path: '/metadata/uid', value: live.metadata.uid },
-      ...(isHeld
-        ? buildEndPatch(live, toKubeTimestamp(now))
-        : buildShutdownPatch(live, strategy)),
-    ]);
+    await store.patchWorkflow(
+      ref,
+      [
+        { op: 'test', path: '/metadata/uid', value: live.metadata.uid },
+        ...(isHeld
+          ? buildEndPatch(live, toKubeTimestamp(now))
+          : buildShutdownPatch(live, strategy)),
+      ],
+      { isStop: true },
+    );
     return true;
   } catch (error) {
     if (hasErrorName(error, 'NotFoundError')) return false;

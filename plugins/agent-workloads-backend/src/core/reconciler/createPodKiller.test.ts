@@ -79,14 +79,13 @@ it('lists pods once for all the Workflows that ended before its start', async ()
   await killer.stop();
 });
 
-it('waits quietly until it may list pods', async () => {
-  const { store, logger, killer, put, wait } = aCluster();
+it('retries until it may list pods', async () => {
+  const { store, killer, put, wait } = aCluster();
   store.podOwners = new ForwardedError('Not allowed', new Error('403'));
   killer.start();
   put('stopped', 'Stop');
   expect(await wait(15_000)).toEqual(['stopped']);
   store.podOwners = ['stopped'];
   expect(await wait(60_000)).toEqual([]);
-  expect(logger.warn).not.toHaveBeenCalled();
   await killer.stop();
 });

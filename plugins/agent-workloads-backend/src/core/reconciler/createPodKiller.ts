@@ -1,6 +1,6 @@
 import { ARCHIVE_FINALIZER } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { LoggerService } from '@backstage/backend-plugin-api';
-import { ForwardedError, stringifyError } from '@backstage/errors';
+import { stringifyError } from '@backstage/errors';
 import type { Workflow } from '../domain/argo/types';
 import { readNodes } from '../domain/argo/nodes/nodes';
 import type { ClusterStore, ObjectRef } from '../kube/ClusterStore';
@@ -13,7 +13,6 @@ import { getUnsealedKind } from '../domain/run/runKind';
 
 /** Time for a pod to end by itself, and to store its log. */
 const GRACE_MS = 15_000;
-const FORBIDDEN_RETRY_MS = 60_000;
 
 /**
  * Deletes the stopped and archived Workflows whose pods still run, so that Kubernetes kills those. Argo 4.0 stops
@@ -45,15 +44,9 @@ export function createPodKiller(
     const now = clock.now().getTime();
     const due = Date.parse(status?.finishedAt ?? '') + GRACE_MS;
     if (now < due) return { requeueAt: new Date(due) };
-    try {
-      if (due <= startedAt && !(await hadPodsAtStart(metadata))) return {};
-      const pods = await store.listPodOwners(metadata.namespace, metadata.name);
-      if (pods.length === 0) return {};
-    } catch (error) {
-      if (!(error instanceof ForwardedError)) throw error;
-      // An earlier `install/` lacks the permission. The Setup page reports that.
-      return { requeueAt: new Date(now + FORBIDDEN_RETRY_MS) };
-    }
+    if (due <= startedAt && !(await hadPodsAtStart(metadata))) return {};
+    const pods = await store.listPodOwners(metadata.namespace, metadata.name);
+    if (pods.length === 0) return {};
     await store.deleteWorkflow(metadata, metadata.uid);
     logger.info('Deleted stopped workflow to kill its pods', { workflow: key });
     return {};

@@ -18,7 +18,11 @@ import { listByLabel } from '../kube/listByLabel';
 import { getConnection } from '../kube/namespaces/getConnection';
 import { ignoreNotFound } from '../runtime/ignoreNotFound';
 import { failOrphanedAttempts } from './failOrphanedAttempts';
-import { applyEffect, withoutFinalizer } from './applyEffect';
+import {
+  applyEffect,
+  type EffectContext,
+  withoutFinalizer,
+} from './applyEffect';
 import { observe } from './observe';
 import { createArchiveReader } from './readArchive';
 import {
@@ -69,6 +73,8 @@ export async function reconcile(
   // Deleted, or recreated under the same name.
   if (!seen?.workload.status?.phase) await failOrphanedAttempts(ports, key);
   if (!seen) return {};
+  if (ports.store.manifestProblem && !isEnding(seen))
+    return waitForManifests(ports, { observed: seen, archive, signal });
   const recorded = await recordObservations(ports, seen, signal);
   const evaluated = await evaluateGates(ports, recorded, signal);
   const reserved = await reserveLimits(ports, evaluated);
@@ -121,7 +127,7 @@ export async function reconcile(
     ? buildWorkloadStatus({ ...observed, effectProblem: problem })
     : next;
   const isWritten =
-    !isUnchanged && (await writeStatus(ports, observed.workload, trim(status)));
+    !isUnchanged && (await writeStatus(ports, observed, trim(status)));
   const replaced = (isWritten || effects.some(releasesWorkload)) && {
     replacedVersion: observed.workload.metadata.resourceVersion,
   };
@@ -143,6 +149,27 @@ export async function reconcile(
   const retryAt = new Date(observed.now.getTime() + delay);
   const times = problem.isHold && requeueAt ? [requeueAt, retryAt] : [retryAt];
   return { requeueAt: findEarliestTime(times), ...replaced };
+}
+
+/** True if the attempt was stopped, deleted or has its final phase, so that a reconcile only finishes it. */
+function isEnding({ stop, run, stage, workload }: ObservedWorkload): boolean {
+  const cause = stop ?? run?.shutdown ?? workload.metadata.deletionTimestamp;
+  return cause !== undefined || stage === 'ended';
+}
+
+/** Stops a run that must not go on, and leaves all else. The store wakes the workload when the manifests are current. */
+async function waitForManifests(
+  ports: ReconcilerPorts,
+  context: Omit<EffectContext, 'next'>,
+): Promise<ReconcileResult> {
+  const { observed } = context;
+  const next = observed.workload.status ?? {};
+  for (const effect of planReconcile(observed, next).actions) {
+    if (effect.type !== 'stopWorkflow') continue;
+    assertFreshEvidence(ports);
+    await applyEffect(ports, effect, { ...context, next });
+  }
+  return { requeueAt: new Date(observed.now.getTime() + HOLD_RECHECK_MS) };
 }
 
 /** Checks the outcomes that the new status makes final. Returns why an approval among them must not be recorded. */
@@ -208,9 +235,11 @@ function hasOnlyProgressed(
 /** Returns whether the workload has changed. */
 async function writeStatus(
   { store, metrics, logger }: ReconcilerPorts,
-  workload: AgentWorkload,
+  observed: ObservedWorkload,
   status: AgentWorkloadStatus,
 ): Promise<boolean> {
+  const { workload } = observed;
+  const options = { isStop: isEnding(observed) };
   // The workload may already be deleted, and nobody reads its status any more.
   if (workload.metadata.deletionTimestamp) return false;
   if (hasStatus(workload, status)) return false;
@@ -220,9 +249,9 @@ async function writeStatus(
     status.gates?.length &&
     workload.status.attempt !== status.attempt;
   const current = replacesGates
-    ? await store.replaceStatus(workload, { ...status, gates: [] })
+    ? await store.replaceStatus(workload, { ...status, gates: [] }, options)
     : workload;
-  const written = await store.replaceStatus(current, status);
+  const written = await store.replaceStatus(current, status, options);
   metrics.recordStatusChange(store.name, workload.status, status);
   for (const transition of listStatusTransitions(workload.status, status)) {
     store.recordEvent(written, transition);

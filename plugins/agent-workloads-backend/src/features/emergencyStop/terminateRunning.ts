@@ -23,11 +23,15 @@ export async function terminateRunning(
       // A run that has failed meanwhile could no longer be retried with a shutdown.
       const stillRuns = { op: 'test', path: '/status/phase', value: 'Running' };
       await store
-        .patchWorkflow(metadata, [
-          isSame,
-          ...(workflow.status?.phase === 'Running' ? [stillRuns] : []),
-          ...buildShutdownPatch(workflow, 'Terminate'),
-        ])
+        .patchWorkflow(
+          metadata,
+          [
+            isSame,
+            ...(workflow.status?.phase === 'Running' ? [stillRuns] : []),
+            ...buildShutdownPatch(workflow, 'Terminate'),
+          ],
+          { isStop: true },
+        )
         .catch(() => {});
     },
   );

@@ -20,6 +20,7 @@ import { waitForRecord } from './waitForRecord';
 const SYNC_INTERVAL_MS = 30_000;
 const OPEN_RETRY_MS = 1_000;
 const WAIT_MS = 5_000;
+const OUTDATED_MS = 60_000;
 const PAUSE_MS = 500;
 const PRUNE_INTERVAL_MS = 60 * 60_000;
 /** If more of the patterns' namespaces need a list, as after a restart or a relist of their watch, they share one. */
@@ -163,6 +164,7 @@ export class AllRunsController {
     work: () => Promise<Result>,
   ): Promise<Result> {
     const { clock } = this.#services;
+    if (this.#store.manifestProblem) return this.#requeueAfter(OUTDATED_MS);
     const requeueAt = this.#refusals.getRetryTime(ref, clock.now());
     if (requeueAt) return { requeueAt };
     try {

@@ -2,7 +2,6 @@ import { findLabeledUsers } from '../../core/api/callers/findLabeledUsers';
 import type { Workflow } from '../../core/domain/argo/types';
 import type { Connection } from '../../core/domain/pipeline/connected/Connection';
 import { listCreatorValues } from '../../core/domain/run/creatorLabels';
-import { isExternalRun } from '../../core/domain/workload/externalRun';
 import {
   listRepairAuthors,
   mayHaveRepair,
@@ -35,16 +34,9 @@ export async function createExternalWorkload(
     authors,
     isImported,
   });
-  const create = (dryRun: boolean) =>
-    // eslint-disable-next-line no-restricted-syntax -- This workload starts nothing, so it needs no admission.
-    store.createWorkload(workload, { dryRun });
   try {
-    // An older CRD drops the reference, and the workload would then launch the template a second time.
-    if (!isExternalRun(await create(true)))
-      throw new Error(
-        "The cluster's AgentWorkload CRD is outdated. Apply install/base again",
-      );
-    await create(false);
+    // eslint-disable-next-line no-restricted-syntax -- This workload starts nothing, so it needs no admission.
+    await store.createWorkload(workload, { dryRun: false });
   } catch (error) {
     if (
       !hasErrorName(error, 'ConflictError') ||

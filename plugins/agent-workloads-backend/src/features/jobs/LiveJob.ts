@@ -125,7 +125,7 @@ export function toConnectedJob(
   const cron = isCron ? store.cronWorkflows.get(key) : undefined;
   const template = cron?.spec?.workflowSpec?.workflowTemplateRef;
   const isExcluded = !showsRunsOf([name, template?.name], connection);
-  // With an older role, the backend still sees the runs.
+  // While only the watch of CronWorkflows fails, the backend still sees the runs.
   const isStale = isCron && store.resolve(namespace, ['cronWorkflows']).problem;
   const uncheckedReason = (isExcluded && EXCLUDED) || (isStale && UNREADABLE);
   const timing = cron && readCronTiming(store, cron);

@@ -141,14 +141,9 @@ it('shows no step as run if a waiting retry is stopped', async () => {
 it("keeps an attempt's files if its retry couldn't be written", async () => {
   const job = await startJob();
   await job.run(FAILURE);
-  const replace = job.store.replaceWorkflow.bind(job.store);
   jest
     .spyOn(job.store, 'replaceWorkflow')
-    .mockImplementation((workflow, options) =>
-      options?.dryRun
-        ? replace(workflow, options)
-        : Promise.reject(new Error('Connection reset')),
-    );
+    .mockRejectedValue(new Error('Connection reset'));
   await job.post('/retry', { attempt: 1 }).expect(500);
   const file = '/attempts/1/nodes/job-1-deploy/artifacts/out';
   job.store.vanish('Workflow', job.workflow().metadata);
@@ -248,22 +243,6 @@ it.each<[string, (job: Job) => unknown]>([
   [
     "aren't enabled in demo",
     ({ store }) => Object.assign(store, { hasRetryRole: false }),
-  ],
-  [
-    'CRD in the cluster is too old',
-    ({ store }) =>
-      jest.spyOn(store, 'replaceStatus').mockImplementation(async seen => seen),
-  ],
-  [
-    'policy agent-workloads-terms in the cluster is too old',
-    ({ store }) =>
-      jest
-        .spyOn(store, 'replaceWorkflow')
-        .mockRejectedValue(
-          new Error(
-            "ValidatingAdmissionPolicy 'agent-workloads-terms' denied request",
-          ),
-        ),
   ],
   [
     'Incident',

@@ -37,7 +37,8 @@ export async function reconcileSchedule(
   const retryAt = new Date(clock.now().getTime() + RETRY_INTERVAL_MS);
   const cached = store.schedules.cache.get(ref);
   if (!cached) return {};
-  if (store.writeProblem) return { requeueAt: retryAt };
+  if (store.writeProblem ?? store.manifestProblem)
+    return { requeueAt: retryAt };
   const isDue = planFromCache(ports, cached).due.kind !== 'nothing';
   // The cache may be stale: the schedule may have been suspended, or the last reconcile may have launched this run.
   const read = isDue ? await store.schedules.read(ref) : cached;

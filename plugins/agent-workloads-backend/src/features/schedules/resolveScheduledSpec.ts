@@ -43,7 +43,6 @@ export function isWellFormed(spec: AgentWorkloadSpec): boolean {
   return specSchema.safeParse(spec).success;
 }
 
-/** The mark is an annotation, because a CRD that isn't upgraded yet would prune a field. */
 export function followsPipeline({ metadata }: AgentWorkloadSchedule): boolean {
   return metadata.annotations?.[ANNOTATIONS.pipelineDefaults] !== undefined;
 }

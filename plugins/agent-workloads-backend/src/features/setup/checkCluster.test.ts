@@ -1,6 +1,6 @@
 import type { ApiServerFetch } from '../../core/kube/ApiServerFetch';
+import { aServedSchema, SCHEMA_PATH } from '../../testUtils/aServedSchema';
 import { checkCluster } from './checkCluster';
-import { findMissingSchemaFields } from './checkCrds';
 
 const OK = { status: 200, body: {} };
 const kubectl = 'kubectl --context prod';
@@ -23,6 +23,7 @@ function aCluster(
       };
     if (path.endsWith('/selfsubjectaccessreviews'))
       return { status: 200, body: { status: { allowed: true } } };
+    if (path === SCHEMA_PATH) return { status: 200, body: aServedSchema() };
     if (path.includes('/configmaps'))
       return { status: 200, body: { items: [{ data: { bucket: 'b' } }] } };
     if (path === '/apis/argoproj.io/v1alpha1')
@@ -65,23 +66,14 @@ describe('a cluster', () => {
 
   it('without our resource is told how to get it', async () => {
     const { problems } = await check(
-      aCluster([/^GET \/apis\/agent-workloads.io/, { status: 404 }]),
+      aCluster([/^GET .*\/apis\/agent-workloads.io/, { status: 404 }]),
     );
     expect(problems).toEqual([
       {
-        what: 'The resource AgentWorkload is not installed.',
+        what: 'The CRDs are missing, or older than this backend. The cluster lacks AgentWorkload, AgentWorkloadSchedule.',
         cure: ['kubectl --context prod apply --server-side -k install'],
       },
     ]);
-  });
-
-  it('that knows no schedules yet is told to install again', async () => {
-    const body = { resources: [{ kind: 'AgentWorkload' }] };
-    const { problems } = await check(
-      aCluster([/^GET \/apis\/agent-workloads.io/, { status: 200, body }]),
-    );
-    expect(problems[0]?.what).toMatch(/AgentWorkloadSchedule is not installed/);
-    expect(problems[0]?.cure[0]).toMatch(/apply --server-side -k install/);
   });
 
   it.each([
@@ -99,22 +91,6 @@ describe('a cluster', () => {
     expect(problems[0]?.what).toMatch(what);
   });
 
-  it('with an older definition is told what that lacks', async () => {
-    const schema = {
-      'x-kubernetes-group-version-kind': [{ kind: 'AgentWorkload' }],
-      properties: { spec: { properties: { objective: {} } }, status: {} },
-    };
-    const { problems } = await check(
-      aCluster([
-        /openapi/,
-        { status: 200, body: { components: { schemas: { a: schema } } } },
-      ]),
-    );
-    expect(problems[0]?.what).toMatch(
-      /is older than this backend; it lacks spec\./,
-    );
-  });
-
   it('names each right that is missing, and the binding that gives it', async () => {
     const { problems } = await check(
       aCluster(
@@ -129,31 +105,30 @@ describe('a cluster', () => {
       {
         what: 'ann lacks permissions in the cluster: get namespaces.',
         cure: [
+          'kubectl --context prod apply --server-side -k install',
           "kubectl --context prod create clusterrolebinding agent-workloads-portal-of-mine --clusterrole=agent-workloads-portal --user='ann'",
         ],
       },
       {
         what: 'ann lacks permissions in namespace team-a: update workflows.argoproj.io.',
         cure: [
+          'kubectl --context prod apply --server-side -k install',
           "kubectl --context prod -n team-a create rolebinding agent-workloads-portal-of-mine --clusterrole=agent-workloads-portal-environment --user='ann'",
         ],
       },
     ]);
   });
 
-  it('with an earlier install/ is told what the emergency stop needs', async () => {
+  it('with an earlier install/ is told to update it', async () => {
     const { problems, namespaces } = await check(
       aCluster([/"verb":"list","group":"","resource":"pods"/, denied]),
       { namespaces: [] },
     );
     expect(namespaces).toEqual([]);
-    expect(problems).toEqual([
-      {
-        what: "ann can't list pods in all namespaces, so an emergency stop can't confirm that they have ended.",
-        cure: ['kubectl --context prod apply --server-side -k install'],
-        isOptional: true,
-      },
+    expect(problems).toMatchObject([
+      { what: 'ann lacks permissions in all namespaces: list pods.' },
     ]);
+    expect(problems[0]?.cure[0]).toMatch(/apply --server-side -k install/);
   });
 
   it('that fails access reviews is not reported as ready, but can be used', async () => {
@@ -216,15 +191,4 @@ describe('the namespaces', () => {
     expect(problems).toEqual([]);
     expect(notes[0]?.what).toMatch(/team-a is not an environment yet/);
   });
-});
-
-it('fields are looked for in objects and lists', () => {
-  const ours = {
-    properties: { a: { items: { properties: { b: {} } } }, c: {} },
-  };
-  expect(findMissingSchemaFields(ours, { properties: { a: {} } })).toEqual([
-    'a.b',
-    'c',
-  ]);
-  expect(findMissingSchemaFields(ours, ours)).toEqual([]);
 });

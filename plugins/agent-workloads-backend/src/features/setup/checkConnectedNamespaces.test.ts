@@ -7,6 +7,7 @@ import {
 } from '../../testUtils/aConnectedNamespace';
 import { createTestBackend } from '../../testUtils/createTestBackend';
 import { createSetupCheck } from './createSetupCheck';
+import { aServedSchema } from '../../testUtils/aServedSchema';
 
 const name = 'visual-analysis-template';
 
@@ -20,6 +21,7 @@ function aSetup(connection: Partial<Connection>, denied: RegExp) {
     .mockImplementation(async (_method, _path, sent = {}) => ({
       status: 200,
       body: {
+        ...aServedSchema(),
         status: {
           allowed: !denied.test(JSON.stringify(sent)),
           userInfo: { username: 'portal' },
@@ -107,7 +109,7 @@ it("says that it couldn't check for write access if that review fails", async ()
   ]);
 });
 
-it("only warns of an older role that can't read CronWorkflows, and only with showAllRuns", async () => {
+it("names a role that can't read CronWorkflows only with showAllRuns", async () => {
   const listFindings = async (showAllRuns: boolean) => {
     const { store, check } = aSetup({ showAllRuns }, /cronworkflows/);
     store.cronWorkflows.unlisted.set('demo', {
@@ -119,9 +121,9 @@ it("only warns of an older role that can't read CronWorkflows, and only with sho
   expect(await listFindings(false)).toEqual([]);
   expect(await listFindings(true)).toMatchObject([
     {
-      what: "demo: The backend can't read CronWorkflows",
-      healthy: true,
-      cure: ['kubectl apply --server-side -k install'],
+      what: 'demo: Permissions',
+      healthy: false,
+      cure: expect.arrayContaining(['kubectl apply --server-side -k install']),
     },
   ]);
 });

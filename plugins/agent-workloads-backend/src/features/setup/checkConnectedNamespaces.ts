@@ -11,7 +11,6 @@ import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import { skippedCheck } from '../provisioning';
 import { checkConnectionPeople } from './checkConnectionPeople';
-import { checkCronWorkflows } from './checkCronWorkflows';
 import { checkLaunchers } from './checkLaunchers';
 import { checkListedTemplates } from './checkListedTemplates';
 import { checkApprovalRules } from './checkApprovalRules';
@@ -89,7 +88,6 @@ async function checkConnection(context: Context): Promise<SetupLine[]> {
     run('Retries', checkRetryRole(context)),
     run('Write access', checkWriteAccess(context)),
     checkLeftovers(context.store, context.connection),
-    checkCronWorkflows(context.store, context.connection),
   ]);
   const findings = results
     .flat()

@@ -11,6 +11,7 @@ import {
 } from '../../testUtils/aConnectedNamespace';
 import { createTestBackend } from '../../testUtils/createTestBackend';
 import { createSetupCheck } from './createSetupCheck';
+import { aServedSchema } from '../../testUtils/aServedSchema';
 
 const aNamespace = (name: string, metadata: object = {}) => ({
   metadata: {
@@ -67,7 +68,10 @@ async function check(
         sent?.spec?.resourceAttributes?.resource !== 'cronworkflows';
       return {
         status: 200,
-        body: { status: { allowed, userInfo: { username: 'portal' } } },
+        body: {
+          ...aServedSchema(),
+          status: { allowed, userInfo: { username: 'portal' } },
+        },
       };
     });
   const { services } = createTestBackend({ connection: { store, apiFetch } });

@@ -17,7 +17,6 @@ import {
   checkPermissions,
 } from './checkConnectedNamespaces';
 import { checkConnectionPeople } from './checkConnectionPeople';
-import { checkCronWorkflows } from './checkCronWorkflows';
 import { checkLaunchers } from './checkLaunchers';
 import { checkListedTemplates } from './checkListedTemplates';
 import { checkPatternNamespaces } from './checkPatternNamespaces';
@@ -140,7 +139,6 @@ async function checkNamespace(
     run('Rollbacks', checkRollbacks(context)),
     run('Locks', checkStartLocks(context)),
     run('Write access', checkWriteAccess(context)),
-    checkCronWorkflows(context.store, connection),
   ]);
   return results.flat().map(line => ({ namespace, line }));
 }

@@ -1,55 +1,18 @@
-import { PORTAL_RIGHTS } from './rights.generated';
 import type { Connection } from '../../core/domain/pipeline/connected/Connection';
 import type {
   ApiServerFetch,
   SetupProblem,
 } from '../../core/kube/ApiServerFetch';
+import { APPLY_COMMAND } from '../../core/kube/manifests/ManifestCheck';
+import {
+  findMissingPermissions,
+  formatPermission,
+  listNeededPermissions,
+  reviewPermission,
+} from '../../core/kube/manifests/permissions';
+import { PORTAL_RIGHTS } from '../../core/kube/manifests/rights.generated';
 
 const SYSTEM_NAMESPACE = 'agent-workloads-system';
-
-/** Earlier releases of `install/` can't list these. Each has what doesn't work then. */
-const OPTIONAL_RESOURCES: Record<string, string> = {
-  pods: "an emergency stop can't confirm that they have ended",
-  networkpolicies: 'new environments never count as isolated',
-};
-
-interface ResourceAttributes {
-  verb: string;
-  group: string;
-  resource: string;
-  subresource: string;
-  name: string;
-}
-
-/** Returns the permissions that the account lacks in a namespace. An empty namespace means the whole cluster. */
-async function findMissingPermissions(
-  apiFetch: ApiServerFetch,
-  permissions: readonly ResourceAttributes[],
-  namespace: string,
-): Promise<ResourceAttributes[]> {
-  const answers = await Promise.all(
-    permissions.map(each => reviewPermission(apiFetch, namespace, each)),
-  );
-  return permissions.filter((_, index) => answers[index] === false);
-}
-
-/** Undefined for the embedded cluster, which does not implement access reviews, and allows the backend everything. */
-async function reviewPermission(
-  apiFetch: ApiServerFetch,
-  namespace: string,
-  permission: Partial<ResourceAttributes>,
-): Promise<boolean | undefined> {
-  const { status, body } = await apiFetch(
-    'POST',
-    '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
-    { spec: { resourceAttributes: { namespace, ...permission } } },
-  );
-  if (status >= 300 && status !== 404)
-    throw new Error(
-      `the cluster answered an access review with status ${status}`,
-    );
-  return body?.status?.allowed;
-}
 
 /** All namespaces if the account has cluster-wide permissions, otherwise the namespace of the context. */
 export async function chooseNamespaces(
@@ -58,13 +21,13 @@ export async function chooseNamespaces(
   contextNamespace = 'default',
 ): Promise<readonly string[]> {
   if (namespaces.length > 0) return namespaces;
-  const missing = await findMissingPermissions(
+  const isClusterWide = await reviewPermission(
     apiFetch,
-    PORTAL_RIGHTS.environment,
     '',
+    { verb: 'create', group: 'argoproj.io', resource: 'workflows' },
     // `checkRbac` asks again, and reports a failed review.
-  ).catch(() => []);
-  return missing.every(isOptional) ? [] : [contextNamespace];
+  ).catch(() => true);
+  return isClusterWide === false ? [contextNamespace] : [];
 }
 
 /** Reports the permissions that the backend's account lacks, with the binding that grants them. */
@@ -120,22 +83,16 @@ export async function checkRbac(options: {
         },
       ];
     const hasNone = missing.length === rights.length && rights.length > 1;
-    if (missing.every(isOptional))
-      problems.push(
-        ...missing.map(({ resource }): SetupProblem => ({
-          what: `${user} can't list ${resource} ${where}, so ${OPTIONAL_RESOURCES[resource]}.`,
-          cure: [`${kubectl} apply --server-side -k install`],
-          isOptional: true,
-        })),
-      );
-    else
+    if (missing.length > 0)
       problems.push({
         what: hasNone
           ? `${user} has none of the backend's permissions ${where}.`
           : `${user} lacks permissions ${where}: ${missing
               .map(formatPermission)
               .join(', ')}.`,
-        cure: [cure],
+        cure: hasNone
+          ? [cure]
+          : [`${kubectl} apply --server-side -k install`, cure],
       });
   }
   return problems;
@@ -147,11 +104,10 @@ export async function checkConnectedRbac(
   user: string,
   connection: Connection,
 ): Promise<SetupProblem[]> {
-  const { namespace, readOnly, operators } = connection;
-  // Reading CronWorkflows has a check of its own, and only operators need their finalizers.
-  const rights = PORTAL_RIGHTS[readOnly ? 'readOnly' : 'connected'].filter(
-    ({ resource, subresource }) =>
-      resource !== 'cronworkflows' || (operators && subresource),
+  const { namespace, readOnly } = connection;
+  const rights = listNeededPermissions(
+    readOnly ? 'readOnly' : 'connected',
+    connection,
   );
   const missing = await findMissingPermissions(apiFetch, rights, namespace);
   if (missing.length === 0) return [];
@@ -164,7 +120,7 @@ export async function checkConnectedRbac(
     {
       what: `${user} ${lacks}. Install the ClusterRole ${role}, and bind it in the namespace`,
       cure: [
-        'kubectl apply --server-side -k install',
+        APPLY_COMMAND,
         `kubectl -n ${namespace} create rolebinding ${role} --clusterrole=${role} ${formatSubjectFlag(
           user,
         )}`,
@@ -197,10 +153,6 @@ export async function listWorkflowWrites(
   return verbs.filter((_, index) => answers[index] === true);
 }
 
-function isOptional({ resource, subresource }: ResourceAttributes) {
-  return resource in OPTIONAL_RESOURCES && !subresource;
-}
-
 /** Returns the kubectl option for a subject. */
 export function formatSubjectFlag(user: string): string {
   const [, namespace, name] =
@@ -208,18 +160,4 @@ export function formatSubjectFlag(user: string): string {
   return name
     ? `--serviceaccount=${namespace}:${name}`
     : `--user='${user.replaceAll("'", "'\\''")}'`;
-}
-
-/** E.g. `update agentworkloads.agent-workloads.io/status`. */
-function formatPermission({
-  verb,
-  group,
-  resource,
-  subresource,
-  name,
-}: ResourceAttributes): string {
-  const what = [resource, group].filter(Boolean).join('.');
-  return `${verb} ${what}${subresource && `/${subresource}`}${
-    name && ` "${name}"`
-  }`;
 }

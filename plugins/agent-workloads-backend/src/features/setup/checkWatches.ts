@@ -10,7 +10,12 @@ export function checkWatches(store: ClusterStore): SetupLine[] {
   // A failure of the patterns' shared watches has its own line.
   const isReported = store.getPatternStatus().problem !== undefined;
   const failures = listNamespaces(store).flatMap(name => {
-    const { pattern, problem } = store.resolve(name);
+    const { pattern, problem: runProblem } = store.resolve(name);
+    const problem =
+      runProblem ??
+      (store.connections.get(name)?.showAllRuns
+        ? store.resolve(name, ['cronWorkflows']).problem
+        : undefined);
     if (!problem || (pattern && isReported)) return [];
     const { reason, message } = problem;
     return reason === 'WatchFailed' || reason === 'NotListed'

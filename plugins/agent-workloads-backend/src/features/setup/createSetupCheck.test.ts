@@ -11,6 +11,7 @@ import {
 import { InMemoryObjects } from '../provisioning/__testUtils__/InMemoryObjects';
 import { createTestBackend } from '../../testUtils/createTestBackend';
 import { createSetupCheck } from './createSetupCheck';
+import { aServedSchema } from '../../testUtils/aServedSchema';
 
 const ALL = { includes: () => true };
 const SOME = {
@@ -32,7 +33,10 @@ function aSetup(namespaces = ['demo'], objects?: InMemoryObjects) {
   const list = jest.fn().mockResolvedValue([]);
   const apiFetch = jest.fn().mockResolvedValue({
     status: 200,
-    body: { status: { allowed: true, userInfo: { username: 'portal' } } },
+    body: {
+      ...aServedSchema(),
+      status: { allowed: true, userInfo: { username: 'portal' } },
+    },
   });
   const { services } = createTestBackend({
     connection: { store, apiFetch, provisioner: objects },

@@ -8,6 +8,7 @@ import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import { createTestBackend } from '../../testUtils/createTestBackend';
 import { generatePrivateKey } from '../attestation/Signer';
 import { createSetupCheck } from './createSetupCheck';
+import { aServedSchema } from '../../testUtils/aServedSchema';
 
 const NO_NOTIFICATIONS =
   'skipped: Backstage’s notifications plugin is installed';
@@ -27,7 +28,9 @@ async function listFindings(store: InMemoryClusterStore, config?: JsonObject) {
   const { services } = createTestBackend({
     connection: {
       store,
-      apiFetch: jest.fn().mockResolvedValue({ status: 200, body: {} }),
+      apiFetch: jest
+        .fn()
+        .mockResolvedValue({ status: 200, body: aServedSchema() }),
     },
     config,
     pluginSources: [],

@@ -68,6 +68,7 @@ export function buildRunControls(
   };
   const findStartDenial = (answer: AttemptRequestOutcome) =>
     findDenial('runAgain', answer) ??
+    store.manifestProblem ??
     (caller.person &&
       findLaunchRefusal(caller.roles, {
         cluster: store.name,

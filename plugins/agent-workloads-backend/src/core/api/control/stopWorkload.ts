@@ -90,6 +90,7 @@ function prepareStop(
     status: { ...stored.status, stopRequest },
     message: `Attempt ${expectedAttempt} ends in a moment`,
     end: stopRequest,
+    isStop: true,
   };
 }
 

@@ -5,6 +5,7 @@ import type {
   StopRequest,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { AttemptRequestOutcome } from '../../domain/workload/runAgain';
+import type { StopOptions } from '../../kube/KubeHttp';
 import { stopWorkflow } from '../../kube/stopWorkflow';
 import type { LiveWorkload } from '../read/LiveWorkloads';
 import { retryOnConflict } from '../../runtime/retryOnConflict';
@@ -13,7 +14,7 @@ import { retryOnConflict } from '../../runtime/retryOnConflict';
 const MAX_CONFLICT_ATTEMPTS = 6;
 
 /** The outcome of a request, and the status that records it. */
-export interface StatusUpdate {
+export interface StatusUpdate extends StopOptions {
   answer: AttemptRequestOutcome;
   status: AgentWorkloadStatus;
   message: string;
@@ -33,12 +34,12 @@ export async function updateStatus(
 ): Promise<RequestResult> {
   return retryOnConflict(MAX_CONFLICT_ATTEMPTS, async () => {
     const found = await read();
-    const { answer, status, message, end } = await prepare(found);
+    const { answer, status, message, end, isStop } = await prepare(found);
     if (answer.kind === 'settled')
       return async () => unchangedResult(answer.message);
     if (answer.kind === 'refused') throw new ConflictError(answer.message);
     return async () => {
-      await found.store.replaceStatus(found.stored, status);
+      await found.store.replaceStatus(found.stored, status, { isStop });
       const run = found.stored.status?.argoWorkflow;
       if (run && end)
         await stopWorkflow(

@@ -65,9 +65,7 @@ export async function assertGateIsCurrent(
 
   const archived = await context.history.get({ ...seals.scope, attempt });
   if (restoreRevision(gate, archived?.status.gates ?? [], seals) !== gate)
-    throw new ConflictError(
-      `The gate has changed. ${REVIEW_AGAIN}. If it shows none, ask an administrator to update the AgentWorkload CRD`,
-    );
+    throw new ConflictError(`The gate has changed. ${REVIEW_AGAIN}`);
   const [change] = listTermChanges(gate.terms, terms);
   if (change) throw new ConflictError(`${change} ${REVIEW_AGAIN}`);
 

@@ -26,7 +26,6 @@ import {
   checkComment,
   checkIdempotentRetry,
   computeDecisionId,
-  explainRefusedComment,
   toDecisionFields,
 } from './decisionRecord';
 import { assertAdmitted } from '../../admission/admission';
@@ -113,11 +112,7 @@ export async function decideGate(
       ...(doubt && { doubt }),
     });
     return async () => {
-      await workload.store
-        .appendDecision(workload.stored, gate, decision)
-        .catch(error => {
-          throw explainRefusedComment(error, decision);
-        });
+      await workload.store.appendDecision(workload.stored, gate, decision);
       const { credentials } = context;
       if (needsCredentials)
         approverCredentials.set(toGateKey(gate), {

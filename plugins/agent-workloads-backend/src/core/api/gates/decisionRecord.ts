@@ -13,7 +13,6 @@ import {
 import { serializeSelection } from '../../domain/gate/selection';
 import { getShownDigest, isSameEvidence } from '../../domain/gate/seenVerdicts';
 import type { RunKind } from '../../domain/run/runKind';
-import { hasErrorName } from '../../runtime/hasErrorName';
 
 const ID_LENGTH = 32;
 
@@ -99,20 +98,6 @@ function hasLongComment({
   comment = '',
 }: Pick<GateDecision, 'comment'>): boolean {
   return Buffer.byteLength(comment.trim(), 'utf8') > MAX_COMMENT_BYTES;
-}
-
-/** An older CRD refuses a long comment with a message that doesn't say what to do. */
-export function explainRefusedComment(
-  error: unknown,
-  decision: GateDecision,
-): unknown {
-  return hasLongComment(decision) &&
-    hasErrorName(error, 'InputError') &&
-    /\.comment\b/.test(error.message)
-    ? new InputError(
-        `The AgentWorkload CRD in this cluster is outdated, and allows only ${MAX_COMMENT_BYTES} characters in a comment. Shorten yours, or ask an administrator to update the CRD`,
-      )
-    : error;
 }
 
 /** Returns the recorded decision if the repeated request says the same. Throws a conflict if not. */

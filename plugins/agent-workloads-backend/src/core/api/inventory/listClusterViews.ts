@@ -22,7 +22,7 @@ export function listClusterViews(
       ? []
       : findNamespaceGaps(store, WATCHED_KINDS, visible);
     const problems = summary ? summarizeGaps(clusters, gaps) : gaps;
-    const { writeProblem } = store;
+    const writeProblem = store.writeProblem ?? store.manifestProblem;
     return {
       name: store.name,
       namespaces: summary ? [] : listVisibleNamespaces(store, visible),

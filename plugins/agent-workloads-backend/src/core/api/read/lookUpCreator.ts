@@ -45,7 +45,7 @@ export async function hasCreatedRun(
   const labels = [
     ...repairs.flatMap(({ authorLabels }) => authorLabels),
     ...listCreatorValues(workflow),
-    // An outdated CRD drops the field.
+    // The status lacks the field until the controller has seen the retry.
     ...(status.retriedBy?.labels ?? readRetrierLabels(workflow)),
   ];
   return (

@@ -1,6 +1,6 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
-import { ConflictError, InputError } from '@backstage/errors';
+import { ConflictError } from '@backstage/errors';
 import request from 'supertest';
 import { computeDigest } from '../../domain/digest';
 import {
@@ -344,16 +344,6 @@ describe('POST …/gates/{nodeId}/decisions', () => {
       const { text } = await decide({ body }).expect(409);
       expect(text).toContain('no room');
       await decide({ body: { ...body, comment: 'Less' } }).expect(201);
-    });
-
-    it('says what to do if the CRD is too old for it', async () => {
-      jest
-        .spyOn(api.store, 'appendDecision')
-        .mockRejectedValue(
-          new InputError('status.gates[0].decisions[0].comment: Too long'),
-        );
-      const { text } = await decide({ body }).expect(400);
-      expect(text).toContain('Shorten yours, or ask an administrator');
     });
   });
 

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { ServiceUnavailableError } from '@backstage/errors';
 import { KubeConfig, type User } from '@kubernetes/client-node';
 import type { ArgoServerConfig } from '../../config/clusterConfig';
+import type { WriteGuard } from '../KubeHttp';
 import { connectArgoServer } from './connectArgoServer';
 
 const dir = mkdtempSync(join(tmpdir(), 'argo-server-'));
@@ -36,7 +37,7 @@ const portal = (user: Omit<User, 'name'>) => {
 const connect = (
   user: Omit<User, 'name'>,
   more: Partial<ArgoServerConfig> = {},
-  beforeWrite?: () => Promise<void>,
+  beforeWrite?: WriteGuard,
 ) => {
   const { port } = server.address() as AddressInfo;
   const url = `http://127.0.0.1:${port}/argo`;

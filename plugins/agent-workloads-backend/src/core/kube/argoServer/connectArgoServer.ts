@@ -1,7 +1,7 @@
 import type { KubeConfig, User } from '@kubernetes/client-node';
 import type { ArgoServerConfig } from '../../config/clusterConfig';
 import { clientNode } from '../clientNode';
-import { KubeHttp } from '../KubeHttp';
+import { KubeHttp, type WriteGuard } from '../KubeHttp';
 import { ArgoServer } from './ArgoServer';
 
 /**
@@ -12,7 +12,7 @@ export function connectArgoServer(
   clusterName: string,
   argoServer: ArgoServerConfig,
   loadBackendConfig: () => KubeConfig,
-  beforeWrite?: () => Promise<void>,
+  beforeWrite?: WriteGuard,
 ): ArgoServer {
   return new ArgoServer(
     new KubeHttp(

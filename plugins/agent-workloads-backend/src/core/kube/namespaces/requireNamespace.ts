@@ -170,6 +170,8 @@ function assertAcceptsRuns(
       `Somebody started to remove the environment ${name} of cluster "${store.name}" at ${since}, so you can't launch runs there. Choose another environment`,
     );
   if (isTerminating) throw createTerminatingError(name);
+  if (store.manifestProblem)
+    throw new ServiceUnavailableError(store.manifestProblem);
 }
 
 function createTerminatingError(name: string): Error {

@@ -40,8 +40,6 @@ export class PatternWatches {
   readonly #loop: WatchLoop<Namespace>;
   readonly #bindings: BindingChecker;
   readonly #watches: AnyWatch[] = [];
-  /** Without the kinds that a cluster may lack. Controllers wait to hear that these have listed a namespace. */
-  readonly #required: AnyWatch[] = [];
   readonly #namespaces = new CachedObjects<Namespace>((namespace, isDeleted) =>
     this.#handleChange(namespace, isDeleted),
   );
@@ -99,7 +97,7 @@ export class PatternWatches {
   }
 
   findWatchProblem(): AccessProblem | undefined {
-    return [this, ...this.#required].find(each => each.problem)?.problem;
+    return [this, ...this.#watches].find(each => each.problem)?.problem;
   }
 
   isTerminating(name: string): boolean {
@@ -135,14 +133,13 @@ export class PatternWatches {
       onChange,
       onError: createWatchErrorLogger(logger, kind),
       onListed: namespace => {
-        const isListed = this.#required.every(
+        const isListed = this.#watches.every(
           each => each.getListNumber(namespace) > 0,
         );
-        if (isListed && !kind.isNew) this.#options.onNamespaceChange(namespace);
+        if (isListed) this.#options.onNamespaceChange(namespace);
       },
     });
     this.#watches.push(watch);
-    if (!kind.isNew) this.#required.push(watch);
     return watch;
   }
 

@@ -21,6 +21,7 @@ import { toKubeTimestamp } from '../../domain/time';
 import { LeaseApi } from '../../kube/__testUtils__/LeaseApi';
 import { KubeLease } from '../../kube/KubeLease';
 import { InMemoryArtifactStore } from './InMemoryArtifactStore';
+import { aServedSchema } from '../../../testUtils/aServedSchema';
 
 const TASKS = [
   { name: 'propose', proposes: true },
@@ -43,7 +44,11 @@ export function createReplicas(
     ...aConnection(store),
     apiFetch: async () => ({
       status: 200,
-      body: { items: [], status: { allowed: true, userInfo: {} } },
+      body: {
+        ...aServedSchema(),
+        items: [],
+        status: { allowed: true, userInfo: {} },
+      },
     }),
   };
   const replicas: Array<Awaited<ReturnType<typeof serveTestBackend>>> = [];

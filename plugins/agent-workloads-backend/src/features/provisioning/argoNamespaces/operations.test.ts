@@ -36,8 +36,6 @@ beforeEach(() => {
     );
   objects.stored.clear();
   objects.allowed = () => true;
-  for (const name of ARGO_ROLES)
-    objects.put({ apiVersion: 'v1', kind: 'ClusterRole', metadata: { name } });
   api.store.patterns.splice(0, Infinity, {
     ...aConnectedNamespace({ namespace: 'jobs-*' }),
     label: { key: 'acme.io/argo' },
@@ -102,17 +100,4 @@ it('consents only in the last write, finishes after a failure, and then refuses 
   for (const binding of [CREATOR_ROLE, 'team'])
     expect(objects.get('RoleBinding', binding, NAME)).toBeUndefined();
   for (const path of ['', '/plan']) expect((await post(path)).status).toBe(409);
-});
-
-it("creates a namespace in a cluster without the roles for Argo's pods, and warns", async () => {
-  objects.stored.clear();
-  api.store.connect(
-    aConnectedNamespace({ namespace: NAME, pattern: 'jobs-*' }),
-  );
-  expect((await post('')).body.warning).toContain('roles are outdated');
-  for (const role of ARGO_ROLES)
-    expect(objects.get('RoleBinding', role, NAME)).toBeUndefined();
-  expect(
-    objects.get('RoleBinding', 'agent-workloads-workflow', NAME),
-  ).toBeDefined();
 });

@@ -20,11 +20,9 @@ import type { ClusterObjects } from '../../../core/kube/ClusterObjects';
 import { getClusterOrThrow } from '../../../core/kube/Clusters';
 import type { ClusterStore } from '../../../core/kube/ClusterStore';
 import { KubeApiError } from '../../../core/kube/errors';
-import { KINDS } from '../../../core/kube/kinds';
 import type { Clock } from '../../../core/runtime/Clock';
 import type { CallContext } from '../../../core/wiring/createCoreServices';
 import {
-  ARGO_ROLES,
   type ArgoNamespaceValues,
   buildArgoNamespace,
   EXAMPLE_TEMPLATE,
@@ -112,28 +110,6 @@ async function checkName(
   return true;
 }
 
-/** Only an argo-namespaces.yaml that lets the provisioner bind the roles also lets it read them. */
-async function hasArgoRoles(objects: ClusterObjects): Promise<boolean> {
-  for (const name of ARGO_ROLES) {
-    const mayRead = await checkRoleAccess(objects, 'get', name);
-    // Without authorization, roles have no effect.
-    if (mayRead === undefined) return true;
-    if (!mayRead || !(await objects.read(KINDS.clusterRoles, { name })))
-      return false;
-  }
-  return true;
-}
-
-function checkRoleAccess(objects: ClusterObjects, verb: string, name: string) {
-  return objects.checkAccess({
-    verb,
-    group: 'rbac.authorization.k8s.io',
-    resource: 'clusterroles',
-    name,
-    namespace: '',
-  });
-}
-
 /** The provisioner's account, or why it can't create a namespace. */
 async function findCreator(
   { clusterClients }: CallContext,
@@ -144,7 +120,13 @@ async function findCreator(
   )?.provisioner;
   const mayBind =
     objects !== undefined &&
-    (await checkRoleAccess(objects, 'bind', CREATOR_ROLE));
+    (await objects.checkAccess({
+      verb: 'bind',
+      group: 'rbac.authorization.k8s.io',
+      resource: 'clusterroles',
+      name: CREATOR_ROLE,
+      namespace: '',
+    }));
   return objects && mayBind !== false
     ? { objects }
     : {
@@ -222,16 +204,9 @@ export async function createArgoNamespace(
     );
   const exists = await checkName(store, values);
   const manifests = buildArgoNamespace(values);
-  let warning: string | undefined;
   try {
     const creator = await findCreator(context, cluster);
     if ('problem' in creator) throw new NotAllowedError(creator.problem);
-    if (!(await hasArgoRoles(creator.objects))) {
-      manifests.team = manifests.team.filter(
-        ({ metadata }) => !ARGO_ROLES.includes(metadata.name),
-      );
-      warning = `Templates with their own service account, artifactGC or http steps won't work in ${namespace} yet, because the cluster's roles are outdated. An administrator must apply the current install.yaml and argo-namespaces.yaml, and then add two RoleBindings to the namespace: docs/how-to/create-argo-namespaces.md`;
-    }
     await writeArgoNamespace(creator.objects, context.clock, {
       values,
       manifests,
@@ -250,6 +225,5 @@ export async function createArgoNamespace(
   return {
     connected: await waitUntilConnected(store, namespace, context.clock),
     exampleName: EXAMPLE_TEMPLATE,
-    ...(warning && { warning }),
   };
 }

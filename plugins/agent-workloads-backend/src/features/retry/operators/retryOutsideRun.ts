@@ -18,7 +18,7 @@ import { deleteEndedPods } from '../../../core/reconciler/deleteEndedPods';
 import { retryOnConflict } from '../../../core/runtime/retryOnConflict';
 import { buildResetWorkflow } from '../buildRetriedWorkflow';
 import { findAttemptRefusal } from '../findAttemptRefusal';
-import { findMissingRole } from '../findClusterRefusal';
+import { findMissingRole } from '../findMissingRole';
 import { keepFailedLogs } from '../keepFailedLogs';
 import { listStepWarnings } from '../listRetryWarnings';
 import { planReset, type ResetPlan } from '../planReset';

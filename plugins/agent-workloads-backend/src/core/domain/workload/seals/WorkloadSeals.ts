@@ -329,7 +329,7 @@ export class WorkloadSeals {
     return { ...resolution, mac };
   }
 
-  /** Seals the digests of the values that an approval covers. They have their own seal, because older CRDs drop them. */
+  /** Seals the digests of the values that an approval covers. They have their own seal, as in the stored records. */
   sealApprovedOutputs(
     gate: GateKey,
     { mac: approval }: RecordedResolution,
@@ -339,7 +339,7 @@ export class WorkloadSeals {
     return { digests, mac: this.#seal('approved-outputs', content) };
   }
 
-  /** Seals why the agent proposed nothing. It has its own seal, because a cluster with older CRDs drops it. */
+  /** Seals why the agent proposed nothing. It has its own seal, as in the stored records. */
   sealNothingFound(gate: GateKey, found: { summary: string }): NothingFound {
     return this.#sealForGate('nothing-found', gate, found);
   }

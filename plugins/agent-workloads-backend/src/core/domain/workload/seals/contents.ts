@@ -2,7 +2,7 @@ import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workl
 
 /**
  * Whether each field of a gate is fixed when the gate opens. The gate's seal covers the fixed ones, so these values
- * must never change. A cluster with older CRDs drops a new field. If that field is fixed, no gate there can be decided.
+ * must never change.
  */
 const IS_FIXED = {
   name: true,
