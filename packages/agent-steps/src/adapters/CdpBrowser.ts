@@ -18,7 +18,6 @@ import { BrowserFailure, firstLine } from './BrowserFailure';
 import { findChangingTexts } from './findChangingTexts';
 import { markHidden } from './markHidden';
 import { hideConsentBanners, loadLazyContent } from './preparePage';
-import { reloadAsUtf8 } from './reloadAsUtf8';
 import { snapshotPage } from './snapshotPage';
 import { withDeadline } from './withDeadline';
 
@@ -283,7 +282,6 @@ export class CdpBrowser implements PageBrowser {
       );
       return { kind: 'failure', message };
     }
-    await reloadAsUtf8(page, this.limits.settleMs);
     // Slow images or scripts must not fail the whole page.
     await page
       .waitForLoadState('load', { timeout: this.limits.settleMs })
