@@ -1,5 +1,4 @@
 import { createHash } from 'node:crypto';
-import { setTimeout as delay } from 'node:timers/promises';
 import { z } from 'zod';
 import type {
   Llm,
@@ -10,6 +9,7 @@ import type {
 } from '../ports';
 import { describeError } from '../StepError';
 import { modelUsageSchema } from '../model/facts';
+import { withDeadline } from './withDeadline';
 
 /** The store waits minutes for an outage to end, which would use up the model's deadline. */
 const STORE_TIMEOUT_MS = 10_000;
@@ -71,11 +71,8 @@ export class CachedLlm implements Llm {
   }
 
   private async ignoreFailure<T>(work: Promise<T>): Promise<T | undefined> {
-    const timeout = delay(STORE_TIMEOUT_MS, undefined, { ref: false }).then(
-      () => Promise.reject(new Error('the object store did not answer')),
-    );
     try {
-      return await Promise.race([work, timeout]);
+      return await withDeadline(work, STORE_TIMEOUT_MS, 'No answer from S3');
     } catch (error) {
       this.parts.log.warn('the model cache failed, continuing without it', {
         message: describeError(error),

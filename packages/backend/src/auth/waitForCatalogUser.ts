@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from 'node:timers/promises';
 import { NotFoundError } from '@backstage/errors';
 
 /** How long a first sign-in waits until the catalog has read the example users. A busy machine needs over 20 s. */
@@ -23,7 +24,7 @@ export async function waitForCatalogUser<T>(
       if (!unknownYet || Date.now() + pauseMs > giveUpAt) {
         throw error;
       }
-      await new Promise(resolve => setTimeout(resolve, pauseMs));
+      await sleep(pauseMs);
     }
   }
 }

@@ -58,7 +58,7 @@ it('gives up on a command that hangs, and tries again with the next request', as
   jest.useFakeTimers();
   const hanging = getHeader();
   jest.runAllTimers();
-  await expect(hanging).rejects.toThrow('timed out');
+  await expect(hanging).rejects.toThrow('no answer within 20000 ms');
   jest.useRealTimers();
   expect(await getHeader()).toBe('Bearer late');
 });

@@ -1,6 +1,8 @@
 import { isError } from '@backstage/errors';
 import type { KubeConfig, RequestContext } from '@kubernetes/client-node';
 import { getErrorMessage } from '../domain/text';
+import { systemClock } from '../runtime/Clock';
+import { raceWithTimeout } from '../runtime/raceWithTimeout';
 
 const EXEC_TIMEOUT_MS = 20_000;
 
@@ -29,13 +31,8 @@ async function waitForCommand(
   command: string,
   result: Promise<void>,
 ): Promise<void> {
-  let timer: NodeJS.Timeout | undefined;
-  const timeout = new Promise<never>((_, reject) => {
-    const fail = () => reject(new Error('it timed out'));
-    timer = setTimeout(fail, EXEC_TIMEOUT_MS);
-  });
   try {
-    await Promise.race([result, timeout]);
+    await raceWithTimeout(result, EXEC_TIMEOUT_MS, systemClock);
   } catch (error) {
     // A parser's error quotes the output, which may be a token.
     const reason =
@@ -45,7 +42,5 @@ async function waitForCommand(
     throw new Error(
       `the kubeconfig's command ${command} gave no credentials: ${reason}`,
     );
-  } finally {
-    clearTimeout(timer);
   }
 }

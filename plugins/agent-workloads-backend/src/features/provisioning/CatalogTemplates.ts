@@ -1,10 +1,11 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import {
   ANNOTATIONS,
   type OutdatedReason,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isRecord } from '../../core/domain/isRecord';
 import { getErrorMessage } from '../../core/domain/text';
+import { systemClock } from '../../core/runtime/Clock';
+import { raceWithTimeout } from '../../core/runtime/raceWithTimeout';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 
 const CATALOG_TIMEOUT_MS = 5_000;
@@ -39,12 +40,11 @@ export class CatalogTemplates {
     try {
       const credentials = await auth.getOwnServiceCredentials();
       const fields = ['kind', 'metadata', 'spec.steps'];
-      const { items } = await Promise.race([
+      const { items } = await raceWithTimeout(
         catalog.getEntitiesByRefs({ entityRefs, fields }, { credentials }),
-        sleep(CATALOG_TIMEOUT_MS, undefined, { ref: false }).then(() => {
-          throw new Error("It didn't answer in time");
-        }),
-      ]);
+        CATALOG_TIMEOUT_MS,
+        systemClock,
+      );
       return new CatalogTemplates(
         entityRefs.flatMap((ref, index) => {
           const entity = items[index];

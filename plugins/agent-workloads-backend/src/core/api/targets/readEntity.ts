@@ -5,6 +5,7 @@ import type {
 import type { Entity } from '@backstage/catalog-model';
 import type { CatalogService } from '@backstage/plugin-catalog-node';
 import type { Clock } from '../../runtime/Clock';
+import { raceWithTimeout } from '../../runtime/raceWithTimeout';
 
 const CATALOG_TIMEOUT_MS = 10_000;
 
@@ -21,17 +22,9 @@ export async function readEntity(
   given?: BackstageCredentials,
 ): Promise<Entity | undefined> {
   const credentials = given ?? (await auth.getOwnServiceCredentials());
-  let cancelTimeout = () => {};
-  const timeout = new Promise<never>((_, reject) => {
-    cancelTimeout = clock.schedule(
-      () => reject(new Error(`no answer within ${CATALOG_TIMEOUT_MS} ms`)),
-      CATALOG_TIMEOUT_MS,
-    );
-  });
   const response = catalog.getEntitiesByRefs(
     { entityRefs: [entityRef] },
     { credentials },
   );
-  return (await Promise.race([response, timeout]).finally(cancelTimeout))
-    .items[0];
+  return (await raceWithTimeout(response, CATALOG_TIMEOUT_MS, clock)).items[0];
 }

@@ -10,6 +10,7 @@ import {
 } from '@backstage/catalog-model';
 import type { CatalogService } from '@backstage/plugin-catalog-node';
 import type { Clock } from '../../../runtime/Clock';
+import { raceWithTimeout } from '../../../runtime/raceWithTimeout';
 
 /** Deeper nesting of groups is assumed to be a mistake. */
 const MAX_GROUP_DEPTH = 8;
@@ -189,20 +190,11 @@ export class GroupMembership {
       'relations',
       'spec.profile.displayName',
     ];
-    let cancelTimeout = () => {};
-    const timeout = new Promise<never>((_, reject) => {
-      const error = new Error(`no answer within ${CATALOG_TIMEOUT_MS} ms`);
-      cancelTimeout = clock.schedule(() => reject(error), CATALOG_TIMEOUT_MS);
-    });
     const response = catalog.getEntitiesByRefs(
       { entityRefs, fields },
       { credentials },
     );
-    try {
-      return (await Promise.race([response, timeout])).items;
-    } finally {
-      cancelTimeout();
-    }
+    return (await raceWithTimeout(response, CATALOG_TIMEOUT_MS, clock)).items;
   }
 }
 
