@@ -1,3 +1,5 @@
+import { isRecord } from '../isRecord';
+
 type Fields = Record<string, unknown>;
 
 /** The fields that the backend reads at each level of a policy's decision. */
@@ -24,7 +26,7 @@ export interface UnknownField {
 
 /** Finds the unknown fields at every level of a decision. */
 export function findUnknownFields(decision: unknown): UnknownField[] {
-  if (!isObject(decision)) return [];
+  if (!isRecord(decision)) return [];
   const actions = filterObjects(decision.actions);
   const reasons = [decision, ...actions].flatMap(object =>
     filterObjects(object.reasons),
@@ -55,7 +57,7 @@ export function listUnknownObjectFields(
           containsVerdicts(value)) ||
         // Without its verdict, a denied action would be open to approval.
         (suggestion === 'verdict' && value === 'deny') ||
-        (suggestion === 'autoApprovalLimits' && isObject(value));
+        (suggestion === 'autoApprovalLimits' && isRecord(value));
       return { name, suggestion, isUnsafe };
     });
 }
@@ -83,7 +85,7 @@ function resemblesField(name: string, value: unknown, field: string): boolean {
 /** Tells a list of verdicts from a label such as `"action": "log"`. */
 function containsVerdicts(value: unknown): boolean {
   return (
-    (Array.isArray(value) && value.every(isObject)) ||
+    (Array.isArray(value) && value.every(isRecord)) ||
     /"(deny|review)"/.test(JSON.stringify(value))
   );
 }
@@ -104,10 +106,6 @@ function isOneEditAway(a: string, b: string): boolean {
   );
 }
 
-function isObject(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
 function filterObjects(value: unknown): Fields[] {
-  return Array.isArray(value) ? value.filter(isObject) : [];
+  return Array.isArray(value) ? value.filter(isRecord) : [];
 }
