@@ -41,9 +41,9 @@ function main([file, folder, ...pairs]) {
   const {
     listNetworkWarnings,
     listValueProblems,
-    readExactText,
+    readText,
   } = require('@agent-workloads/backstage-plugin-agent-workloads-common');
-  const read = readExactText(fs.readFileSync(file));
+  const read = readText(fs.readFileSync(file));
   if ('problem' in read) throw new Error(`${file}: ${read.problem}.`);
   const values = parse(read.text, { customTags: withoutNumbers }) ?? {};
   for (const pair of pairs) withPair(values, pair);

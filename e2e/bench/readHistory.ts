@@ -34,9 +34,10 @@ const gateSchema = z.strictObject({
 export function readHistory(path: string): Map<string, HistoryGate[]> {
   if (statSync(path).size > MAX_BYTES)
     throw new Error(`${path} is larger than 200 MiB. Split it by pipeline`);
-  const { text } = readText(readFileSync(path));
+  const read = readText(readFileSync(path));
+  if ('problem' in read) throw new Error(`${path}: ${read.problem}`);
   const pipelines = new Map<string, HistoryGate[]>();
-  for (const [index, line] of text.split(/\r\n?|\n/).entries()) {
+  for (const [index, line] of read.text.split(/\r\n?|\n/).entries()) {
     if (line.trim() === '') continue;
     const gate = parseGate(line, `${path}, line ${index + 1}`);
     if (!pipelines.has(gate.pipeline)) pipelines.set(gate.pipeline, []);

@@ -30,13 +30,13 @@ function inWords({ gates, automatic, verdicts: { allow } }) {
 }
 
 /**
- * Reads a file as editors save it: in UTF-8 or UTF-16, with or without a byte-order mark.
+ * Reads UTF-8, or UTF-16 with a byte-order mark. People copy this script, so it can't import `readText`.
  * @param {string} file
  */
 function read(file) {
   const bytes = readFileSync(file);
-  const encoding =
-    bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8';
+  const mark = bytes.toString('hex', 0, 2);
+  const encoding = { fffe: 'utf-16le', feff: 'utf-16be' }[mark] ?? 'utf-8';
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {

@@ -27,7 +27,7 @@ const artifacts = [
 const LIST =
   '/agent-workloads/c/n/w/artifacts?artifact=n%2Fevidence%2Flist.md&attempt=1';
 
-async function renderReport(markdown: string): Promise<void> {
+async function renderReport(markdown: BlobPart): Promise<void> {
   const readArtifact = async ({ file }: { file?: string }) =>
     new Blob([file === report.file ? markdown : 'picture']);
   await renderInTestApp(
@@ -107,4 +107,23 @@ it.each([
     expect.objectContaining({ textContent: expect.stringContaining(words) }),
   ]);
   scrolled.mockRestore();
+});
+
+it.each(['latin1', 'utf16le'] as const)(
+  'names a report in %s without a mark, and offers its download',
+  async encoding => {
+    await renderReport(Uint8Array.from(Buffer.from('Pay Müller', encoding)));
+    expect(
+      await screen.findByText(/^report.md can’t be shown.*Save it as UTF-8/),
+    ).toBeInTheDocument();
+    expect(
+      screen.getByRole('button', { name: 'Download report.md' }),
+    ).toBeEnabled();
+    expect(screen.queryByText(/ller/)).not.toBeInTheDocument();
+  },
+);
+
+it('shows a report that ends inside a character', async () => {
+  await renderReport(Uint8Array.from(Buffer.from('Müller: 5 €')).slice(0, -1));
+  expect(await screen.findByText('Müller: 5 \ufffd')).toBeInTheDocument();
 });

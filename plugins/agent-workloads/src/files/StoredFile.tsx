@@ -61,6 +61,7 @@ function UnknownFile(props: { artifact: Artifact }) {
   const isLoading = data === undefined && !error;
   const isText =
     data &&
+    'text' in data &&
     !CONTROL_CHARACTER.test(
       withoutTerminalCodes(data.text).replaceAll(ESCAPE, ''),
     );

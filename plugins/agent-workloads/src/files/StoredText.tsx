@@ -1,5 +1,5 @@
 import { Notice } from '../shared/components/Notice';
-import type { Artifact } from './artifacts';
+import { type Artifact, getFileName } from './artifacts';
 import type { ReactNode } from 'react';
 import Skeleton from '@material-ui/lab/Skeleton';
 import { useArtifactText } from './useStoredFile';
@@ -7,7 +7,7 @@ import { DownloadButton } from './DownloadButton';
 import { ErrorAlert } from '../shared/components/ErrorAlert';
 import { useText } from '../shared/hooks/useText';
 
-/** Loads a stored text. Offers a download if the text is too large for a page. */
+/** Loads a stored text. Offers a download if it is too large for a page, or in another encoding. */
 export const StoredText = (props: {
   artifact: Artifact;
   /** Title of the error message. */
@@ -30,15 +30,15 @@ export const StoredText = (props: {
       </Notice>
     );
   }
-  const { text, encoding, guessed } = data;
-  return (
-    <>
-      {guessed && (
-        <Notice severity="warning">
-          {t('workload.artifacts.guessed', { encoding })}
-        </Notice>
-      )}
-      {children(text)}
-    </>
-  );
+  if ('problem' in data) {
+    return (
+      <Notice
+        severity="warning"
+        action={<DownloadButton artifact={artifact} />}
+      >
+        {t('workload.artifacts.notUtf8', { file: getFileName(artifact) })}
+      </Notice>
+    );
+  }
+  return <>{children(data.text)}</>;
 };

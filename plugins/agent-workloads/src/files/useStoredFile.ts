@@ -2,6 +2,7 @@ import {
   MAX_BOUND_FILE_BYTES,
   readText,
   type ArtifactQuery,
+  type TextReading,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useLiveQuery, useServerQuery } from '../shared/hooks/useServerQuery';
@@ -52,11 +53,18 @@ export function useArtifactText(artifact: Artifact) {
       // The step states the size, so it may be wrong.
       if (file.size > max) return null;
       const content = new Uint8Array(await file.arrayBuffer());
-      const reading = readText(content);
-      return reading.guessed && artifact.view === 'diff'
-        ? { text: decodeBytes(content), encoding: 'utf-8', guessed: false }
-        : reading;
+      return artifact.view === 'diff'
+        ? readDiff(content)
+        : readText(content, { mayBeCut: true });
     },
     { isFile: true },
   );
+}
+
+/** Git copies the bytes of each file, so invalid ones are spelled out. A zero at the start means that it is UTF-16. */
+function readDiff(bytes: Uint8Array): TextReading {
+  const read = readText(bytes);
+  return 'text' in read || bytes.subarray(0, 4).includes(0)
+    ? read
+    : { text: decodeBytes(bytes) };
 }

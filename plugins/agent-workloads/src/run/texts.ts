@@ -354,8 +354,8 @@ export const workloadMessages = {
     csvGap: '[Rows left out: {{rows}}]',
     csvCut:
       'Showing at most {{rows}} rows and {{columns}} columns. Download the file to see everything.',
-    guessed:
-      'This file is not UTF-8. It was read as {{encoding}}, so some characters may be wrong.',
+    notUtf8:
+      '{{file}} can’t be shown, because it is not UTF-8. Save it as UTF-8 in the step that writes it, or download it to read it.',
     onlyDownload:
       'This kind of file can’t be previewed. Download it to read it.',
     imageElsewhere: '{{alt}} (only images that the run stored are shown)',

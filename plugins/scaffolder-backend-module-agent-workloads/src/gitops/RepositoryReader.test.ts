@@ -17,7 +17,7 @@ const REPOSITORY = {
 } as const;
 const LARGE = 'x'.repeat(21_000_000);
 
-function aHost(files: Record<string, string>) {
+function aHost(files: Record<string, string | Buffer>) {
   const state = { commit: 'first', downloads: 0, refusals: 0 };
   const logger = mockServices.logger.mock();
   const urlReader = mockServices.urlReader.mock({
@@ -60,6 +60,19 @@ it('downloads each commit once', async () => {
   state.commit = 'second';
   await read('a');
   expect(state.downloads).toBe(2);
+});
+
+it("names a manifest that isn't UTF-8, but isn't stopped by other such files", async () => {
+  const latin = Buffer.from('# Müller\n', 'latin1');
+  const { read } = aHost({
+    'catalog-info.yaml': latin,
+    'environments/prod/a/notes.md': latin,
+    'environments/prod/b/kustomization.yaml': latin,
+  });
+  expect((await read('a')).has('environments/prod/a/notes.md')).toBe(true);
+  await expect(read('b')).rejects.toThrow(
+    "environments/prod/b/kustomization.yaml in the repository can't be read: it is not UTF-8. Save it as UTF-8",
+  );
 });
 
 it("ignores other applications' files, and names a needed one that is too large", async () => {

@@ -48,6 +48,17 @@ function isWorthKeeping({ folder = 'environments' }: Repository, path: string) {
   );
 }
 
+/** A pull request edits manifests, so they must be exact. Other files are only compared, and needn't be text. */
+function decodeFile(path: string, bytes: Buffer): string {
+  const read = readText(bytes);
+  if ('text' in read) return read.text;
+  if (path === 'catalog-info.yaml' || !/(\.ya?ml|Kustomization)$/.test(path))
+    return bytes.toString();
+  throw new InputError(
+    `No pull request was opened, because ${path} in the repository can't be read: ${read.problem}`,
+  );
+}
+
 /** Reads GitOps repositories. It downloads each commit once, because GitLab.com allows five downloads a minute. */
 export class RepositoryReader {
   readonly writes = new WriteBudget();
@@ -83,7 +94,7 @@ export class RepositoryReader {
     return new Map(
       wanted.map(([path]) => [
         path,
-        readText(contents.get(path) ?? Buffer.alloc(0)).text,
+        decodeFile(path, contents.get(path) ?? Buffer.alloc(0)),
       ]),
     );
   }

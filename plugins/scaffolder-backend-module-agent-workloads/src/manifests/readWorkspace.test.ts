@@ -66,7 +66,7 @@ describe('files, folders and globs', () => {
     const old = `# für die Größe der Bäckerei\n${map('old')}`;
     save('old.yaml', Buffer.from(old, 'latin1'));
     await expect(read('old.yaml')).rejects.toThrow(
-      'old.yaml: it is not UTF-8: it looks like windows-1252. Save it as UTF-8',
+      'old.yaml: it is not UTF-8. Save it as UTF-8',
     );
   });
 

@@ -1,7 +1,7 @@
 import { lstat, readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, join, relative } from 'node:path';
 import { resolveSafeChildPath } from '@backstage/backend-plugin-api';
-import { readExactText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { readText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isError, InputError } from '@backstage/errors';
 import { globby } from 'globby';
 import {
@@ -176,7 +176,7 @@ class WorkspaceReader {
           file,
         )}: the files up to here have more than ${MAX_BYTES} bytes; apply them in several steps`,
       );
-    const read = readExactText(await readFile(file));
+    const read = readText(await readFile(file));
     if ('text' in read) return read.text;
     throw new InputError(`${this.#toRelativePath(file)}: ${read.problem}`);
   }

@@ -1,4 +1,4 @@
-import { readExactText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { readText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ConfigMap, PolicyFiles } from './storedObjects';
 
 /**
@@ -12,7 +12,7 @@ export function decodePolicyFiles({
   const files = { ...data };
   const unreadable: Record<string, string> = {};
   for (const [name, base64] of Object.entries(binaryData)) {
-    const read = readExactText(Buffer.from(base64, 'base64'));
+    const read = readText(Buffer.from(base64, 'base64'));
     if ('text' in read) files[name] = read.text;
     else unreadable[name] = read.problem;
   }

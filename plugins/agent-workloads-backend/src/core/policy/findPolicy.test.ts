@@ -5,23 +5,23 @@ const bytes = (text: string, encoding: BufferEncoding) =>
   Buffer.from(text, encoding).toString('base64');
 const limit = '# Größe der Zahlung\npackage agent_workloads.gate';
 
-it.each([
-  ['UTF-16 with a mark', bytes(`\ufeff${limit}`, 'utf16le')],
-  ['UTF-16 without a mark', bytes(limit, 'utf16le')],
-])('reads a policy that an editor saved as %s', (_, base64) => {
+it('reads a policy that an editor saved as UTF-16 with a mark', () => {
+  const base64 = bytes(`\ufeff${limit}`, 'utf16le');
   const files = decodePolicyFiles({ binaryData: { 'pay.rego': base64 } });
   expect(findPolicy(files, 'pay')).toMatchObject({
     text: expect.stringContaining(limit),
   });
 });
 
-it('names a policy without a certain text, instead of ignoring it', () => {
-  const binaryData = { 'pay.rego': bytes(limit, 'latin1') };
-  expect(findPolicy(decodePolicyFiles({ binaryData }), 'pay')).toEqual({
-    problem:
-      "Can't read pay.rego: it is not UTF-8: it looks like windows-1252. Save it as UTF-8",
-  });
-});
+it.each(['latin1', 'utf16le'] as const)(
+  'names a policy in %s without a mark, instead of ignoring it',
+  encoding => {
+    const binaryData = { 'pay.rego': bytes(limit, encoding) };
+    expect(findPolicy(decodePolicyFiles({ binaryData }), 'pay')).toEqual({
+      problem: "Can't read pay.rego: it is not UTF-8. Save it as UTF-8",
+    });
+  },
+);
 
 it.each(['pay.rego.txt', 'Pay.rego', 'PAY.REGO', 'pay.rego '])(
   'names a policy whose file has the name %j',

@@ -1,12 +1,12 @@
 import { readFile } from 'node:fs/promises';
 import { basename } from 'node:path';
-import { readExactText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { readText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { PolicyText } from './RegoEngine';
 
 export async function readPolicyFile(file: string): Promise<PolicyText> {
   const name = basename(file);
   try {
-    const read = readExactText(await readFile(file));
+    const read = readText(await readFile(file));
     if ('text' in read) return { name, text: read.text };
     throw new Error(`${name}: ${read.problem}`);
   } catch (error) {

@@ -61,6 +61,14 @@ it('reads a proposal as PowerShell saves it', async () => {
   }
 });
 
+it('reads a proposal in UTF-16 without a mark, as stored gates may have it', async () => {
+  const bytes = Buffer.from(JSON.stringify(PROPOSAL), 'utf16le');
+  for (const stored of [bytes, Buffer.from(bytes).swap16()]) {
+    const cluster = await proposing(stored);
+    expect(cluster.asked[0]?.actions[0]?.title).toBe('Refund {{20}} €');
+  }
+});
+
 it('gives the steps after the gate exactly the actions that people approved', async () => {
   const cluster = await proposing(JSON.stringify(PROPOSAL));
   expect(cluster.asked[0]).toMatchObject({
@@ -309,9 +317,7 @@ it.each<[string, { text: string | Buffer; says: string; steps?: string[] }]>([
         '{"actions":[{"id":"T-1","title":"Müller GmbH für Bäckerei Groß"}]}',
         'latin1',
       ),
-      says: invalid(
-        'it is not UTF-8: it looks like windows-1252. Save it as UTF-8',
-      ),
+      says: invalid('it is not UTF-8. Save it as UTF-8'),
     },
   ],
   [

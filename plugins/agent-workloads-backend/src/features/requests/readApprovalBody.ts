@@ -1,6 +1,6 @@
 import {
   exactNumbers,
-  readExactText,
+  readText,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError } from '@backstage/errors';
 import { raw, Router } from 'express';
@@ -35,7 +35,7 @@ export function createApprovalBodyParser(limit: string): Router {
 }
 
 function parseBody(bytes: Buffer): unknown {
-  const reading = readExactText(bytes);
+  const reading = readText(bytes);
   if ('problem' in reading)
     throw new InputError(`The request can't be read: ${reading.problem}`);
   try {

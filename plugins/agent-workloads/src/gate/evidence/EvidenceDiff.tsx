@@ -41,7 +41,8 @@ export const EvidenceDiff = (props: {
   const origin = bound?.command ?? bound?.prompt;
   const key = getArtifactKey(diff);
   const loaded = data === null ? 'tooLarge' : data && 'shown';
-  const state = error || diff.problem ? 'failed' : loaded;
+  const isUndecoded = data && 'problem' in data;
+  const state = error || diff.problem || isUndecoded ? 'failed' : loaded;
   useEffect(() => onState(key, state), [onState, key, state]);
   return (
     <div>

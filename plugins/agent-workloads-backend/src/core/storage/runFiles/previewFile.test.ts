@@ -8,10 +8,25 @@ const PLAN = 'Größe: 3 to destroy\n';
 it.each([
   ['colors', Buffer.from(`\u001b[31m${PLAN}\u001b[0m`)],
   ['UTF-16', Buffer.from(`\ufeff${PLAN.replace('\n', '\r\n')}`, 'utf16le')],
-  ['Latin 1', Buffer.from(PLAN, 'latin1')],
 ])('reads a file with %s, packed or not', async (_, bytes) => {
   for (const stored of [bytes, gzipSync(bytes), aTarball({ plan: bytes })])
     expect(await previewFile(stored)).toMatchObject([{ text: PLAN }]);
+});
+
+it.each(['latin1', 'utf16le'] as const)(
+  'names a file in %s without a mark, and shows none of it',
+  async encoding => {
+    const plan = Buffer.from(PLAN, encoding);
+    expect(await previewFile(aTarball({ plan }))).toEqual([
+      { file: 'plan', problem: expect.stringContaining('Save it as UTF-8') },
+    ]);
+  },
+);
+
+it('shows a text that ends inside a character', async () => {
+  expect(await previewFile(Buffer.from(`${PLAN}€`).subarray(0, -1))).toEqual([
+    { text: `${PLAN}\ufffd` },
+  ]);
 });
 
 it('lists each file of an archive', async () => {

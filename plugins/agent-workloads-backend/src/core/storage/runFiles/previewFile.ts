@@ -38,15 +38,15 @@ export async function previewFile(stored: Buffer): Promise<FilePreview[]> {
 }
 
 function decode(bytes: Buffer): FilePreview {
-  const { text, encoding, guessed } = readText(bytes);
-  const sample = text.slice(0, SAMPLE_LENGTH);
+  const read = readText(bytes, { mayBeCut: true });
+  const sample =
+    'text' in read
+      ? read.text.slice(0, SAMPLE_LENGTH)
+      : bytes.toString('latin1', 0, SAMPLE_LENGTH);
   // eslint-disable-next-line no-control-regex
-  const controls = sample.match(/[\x00-\x06\x0e-\x19\x1c-\x1f]/g)?.length ?? 0;
+  const controls = sample.match(/[\x01-\x06\x0e-\x19\x1c-\x1f]/g)?.length ?? 0;
   if (controls > 1 + sample.length / 100) return { problem: NOT_TEXT };
-  return {
-    text: withoutTerminalCodes(text).replaceAll('\r\n', '\n'),
-    ...(guessed && {
-      problem: `It isn't valid UTF-8 and was read as ${encoding}, so some characters may be wrong.`,
-    }),
-  };
+  return 'text' in read
+    ? { text: withoutTerminalCodes(read.text).replaceAll('\r\n', '\n') }
+    : { problem: `It isn't shown, because ${read.problem}, or download it.` };
 }

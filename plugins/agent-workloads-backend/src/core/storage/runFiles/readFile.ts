@@ -2,7 +2,7 @@ import type {
   ArtifactLocation,
   ArtifactStore,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { readExactText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { readText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { hasErrorName } from '../../runtime/hasErrorName';
 
 /** Why a file could not be read as text. */
@@ -14,14 +14,23 @@ export type FileReadFailure =
 
 const GZIP_MAGIC_BYTES = [0x1f, 0x8b];
 
-/** Reads a small text file of a step. Rejects if the store is unavailable. */
+/** Reads a small JSON file of a step. Rejects if the store is unavailable. */
 export async function readFile(
   ...args: Parameters<typeof readBytes>
 ): Promise<string | FileReadFailure> {
   const bytes = await readBytes(...args);
   if (!Buffer.isBuffer(bytes)) return bytes;
-  const read = readExactText(bytes);
+  const read = readText(Buffer.concat([getMissingMark(bytes), bytes]));
   return 'text' in read ? read.text : read;
+}
+
+/**
+ * The byte-order mark of JSON in UTF-16 that has none. JSON starts with an ASCII character, so the zero byte gives the
+ * order (RFC 4627). The digests of stored gates cover such files.
+ */
+function getMissingMark([first, second]: Buffer): Buffer {
+  if (first === 0) return Buffer.of(0xfe, 0xff);
+  return second === 0 ? Buffer.of(0xff, 0xfe) : Buffer.of();
 }
 
 /** Like `readFile`, without decoding. */
