@@ -107,6 +107,23 @@ afterAll(async () => {
   }
 });
 
+// No run is recorded before the role is current.
+it('says what an older role lacks, and lists the CronWorkflows once it is applied', async () => {
+  const { items, incomplete } = await petra.client.listCronWorkflows(place);
+  expect([items, incomplete?.length]).toEqual([[], 1]);
+  const setup = await petra.ask('/agent-workloads/setup');
+  expect(await setup.text()).toContain(
+    'They lack list cronworkflows.argoproj.io, watch cronworkflows.argoproj.io',
+  );
+
+  await applyCurrentRole();
+  await until(
+    'they are listed',
+    async () => (await petra.client.listCronWorkflows(place)).total === 5,
+    WAIT_MS,
+  );
+});
+
 it('shows a queued run with the holder of its lock, and a paused run', async () => {
   const spec = {
     ...waits('1h'),
@@ -124,22 +141,6 @@ it('shows a queued run with the holder of its lock, and a paused run', async () 
   await untilRun('first', ({ wait }) => wait?.state === 'Paused');
   await team.argo('resume', 'first');
   await untilRun('second', ({ wait, state }) => !wait && state === 'Running');
-});
-
-it('says what an older role lacks, and lists the CronWorkflows once it is applied', async () => {
-  const { items, incomplete } = await petra.client.listCronWorkflows(place);
-  expect([items, incomplete?.length]).toEqual([[], 1]);
-  const setup = await petra.ask('/agent-workloads/setup');
-  expect(await setup.text()).toContain(
-    'They lack list cronworkflows.argoproj.io, watch cronworkflows.argoproj.io',
-  );
-
-  await applyCurrentRole();
-  await until(
-    'they are listed',
-    async () => (await petra.client.listCronWorkflows(place)).total === 5,
-    WAIT_MS,
-  );
 });
 
 it('tells the owner of each CronWorkflow that has stopped working', async () => {
