@@ -89,15 +89,11 @@ export class StandInEngine extends RegoEngine {
     return { verdict: 'allow' };
   }
 
-  override async findChangedForms() {
+  override async findEscapedSearches() {
     return [];
   }
 
   override async findInvalidConstants() {
     return [];
-  }
-
-  override async listFunctions() {
-    return {};
   }
 }

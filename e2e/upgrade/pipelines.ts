@@ -63,3 +63,11 @@ export function patchConfigMap(
   const path = `/api/v1/namespaces/agent-workloads-demo/configmaps/${name}`;
   return cluster.patch(`${path}?fieldManager=kubectl-patch`, { data });
 }
+
+export async function confirmPolicy(
+  { client }: Person,
+  pipeline: string,
+): Promise<void> {
+  const { version } = await client.getPolicy(refOf(pipeline));
+  await client.confirmPolicy(refOf(pipeline), { version });
+}

@@ -20,10 +20,12 @@ import { describeFailingCron } from './failingCron/describeFailingCron';
 import { describeFormSchedule } from './formSchedule/describeFormSchedule';
 import { describeGeneratedPipeline } from './generatedPipeline/describeGeneratedPipeline';
 import { describeHeldApproval } from './heldApproval/describeHeldApproval';
-import { approveUntilEnded, isEnded, PIPELINE, runNow } from './launch';
+import { approveUntilEnded, isEnded, launch, PIPELINE, runNow } from './launch';
 import { describeOlderEnvironment } from './olderEnvironment/describeOlderEnvironment';
 import { describeParallelSteps } from './parallelSteps/describeParallelSteps';
 import { describePausedTemplates } from './pausedTemplates/describePausedTemplates';
+import { confirmPolicy } from './pipelines';
+import { describeHeldPolicies } from './policies/describeHeldPolicies';
 import { describePolicies } from './policies/describePolicies';
 import { LAST_BEFORE_OPA } from './policies/story';
 import { describePriceBaseline } from './priceBaseline/describePriceBaseline';
@@ -120,6 +122,8 @@ describe.each(RECORDINGS)('the data of %s', file => {
       );
       expect((await task.json()).spec.parameters).toEqual(values);
     });
+
+  describeHeldPolicies(file, () => product.people);
 
   // The tests from here to the last two use separate workloads, and mostly wait.
   it.concurrent.each<[string, keyof People, Selection | undefined, string[]]>([
@@ -356,14 +360,6 @@ describe.each(RECORDINGS)('the data of %s', file => {
     describeWaitingSchedule(getPeople);
   }
   if (file.startsWith(LAST_BEFORE_OPA)) describePolicies(getPeople);
-  if (file === FIRST)
-    it.concurrent("the example policy needs its owner's review", async () => {
-      const { client } = product.people.petra;
-      const { upgradeReview } = await client.getPolicy(refOf(PIPELINE));
-      expect(upgradeReview?.findings).toContainEqual(
-        expect.objectContaining({ line: 8 }),
-      );
-    });
 
   it.concurrent(
     'a run that was interrupted goes on until somebody stops it',
@@ -406,6 +402,18 @@ describe.each(RECORDINGS)('the data of %s', file => {
       requester: 'user:default/rita',
     });
   });
+
+  // Runs late, because the confirmation changes the verdicts at the gates of the other tests.
+  if (BEFORE_0_3.includes(file))
+    it('the example policy is no longer held once its owner confirms it', async () => {
+      const { rita, petra } = product.people;
+      await confirmPolicy(petra, PIPELINE);
+      await launch(product.people, 'after-confirmation');
+      const { gateHistory } = await rita.until('after-confirmation', isWaiting);
+      const codes = gateHistory[0]?.policy?.reasons?.map(({ code }) => code);
+      expect(codes).toContain('amount');
+      expect(codes).not.toContain('policy-unconfirmed');
+    });
 
   it('no record looks forged', async () => {
     const { client } = product.people.adam;

@@ -708,10 +708,10 @@ export interface Config {
        */
       file?: string;
       /**
-       * Turns auto-approval back on for your own policy `file` after an upgrade. The backend pauses
-       * it if OPA may evaluate that file differently than the engine that it was written for.
-       * Review the findings on the Setup page, and set this to the revision shown there. You can
-       * remove it after one start.
+       * Turns auto-approval back on for your own policy `file` after an upgrade from 0.2.0 or
+       * earlier. The backend pauses it, because OPA may evaluate that file differently than the
+       * engine that it was written for. Check the file, and set this to the revision that the Setup
+       * page shows. You can remove it after one start.
        */
       confirmedRevision?: string;
       /**

@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { refOf, type People, type Person } from '../../Person';
-import { savePolicy } from '../pipelines';
-import { RULE_PIPELINE, waitForApproval } from '../requests';
-import { mentions, type Notification } from './expectedChanges';
+import { confirmPolicy, savePolicy } from '../pipelines';
+import { waitForApproval } from '../requests';
 import {
   CONDITION_LINE,
   denyIf,
@@ -10,14 +9,8 @@ import {
   type PolicyPipeline,
 } from './story';
 
-const POLL = { timeout: 60_000, interval: 500 };
 /** These policies only deny, and such a policy approves no request. */
 const ONLY_A_REQUEST = ['confidence-unknown', 'action-confidence-low'];
-
-async function confirm({ client }: Person, pipeline: string): Promise<void> {
-  const { version } = await client.getPolicy(refOf(pipeline));
-  await client.confirmPolicy(refOf(pipeline), { version });
-}
 
 const correct = (person: Person, pipeline: string) =>
   savePolicy(person, pipeline, denyIf('action.parameters.env == "production"'));
@@ -35,33 +28,22 @@ export function describePolicies(getPeople: () => People): void {
   }
 
   describe.concurrent('a policy for the old engine', () => {
-    it.for<[PolicyPipeline, string, typeof confirm]>([
-      ['negation-saved', 'confirms', confirm],
-      ['negation-from-git', 'confirms', confirm],
-      ['type-error', 'corrects', correct],
+    it.for<[PolicyPipeline, string, typeof confirmPolicy, object[]]>([
+      ['negation-saved', 'confirms', confirmPolicy, []],
+      ['negation-from-git', 'confirms', confirmPolicy, []],
+      [
+        'type-error',
+        'corrects',
+        correct,
+        [{ line: CONDITION_LINE, isError: true }],
+      ],
     ])(
       '%s: people decide until its owner %s it',
-      async ([pipeline, , resolve], context) => {
+      async ([pipeline, , resolve, findings]) => {
         const { rita, adam, petra } = getPeople();
-        await context.expect
-          .poll(() => readPolicy(pipeline), POLL)
-          .toHaveProperty(
-            'upgradeReview.findings',
-            expect.arrayContaining([
-              expect.objectContaining({ line: CONDITION_LINE }),
-            ]),
-          );
-        await context.expect
-          .poll(async () => {
-            const response = await petra.ask(
-              '/notifications/notifications?limit=100',
-            );
-            const { notifications } = await response.json();
-            return notifications.filter((one: Notification) =>
-              mentions(one, pipeline),
-            );
-          }, POLL)
-          .toHaveLength(1);
+        expect(await readPolicy(pipeline)).toMatchObject({
+          upgradeReview: { findings },
+        });
 
         const recorded = await requestDeployment(rita, pipeline, 'unsure');
         const next = await requestDeployment(
@@ -75,7 +57,7 @@ export function describePolicies(getPeople: () => People): void {
         expect(gateHistory[0]?.policy?.reasons).toContainEqual(
           expect.objectContaining({
             code: 'policy-unconfirmed',
-            message: expect.stringMatching(`\\b${CONDITION_LINE}\\b`),
+            message: expect.stringContaining(`${pipeline}.rego predates`),
           }),
         );
         for (const { id } of [recorded, next]) {
@@ -92,21 +74,13 @@ export function describePolicies(getPeople: () => People): void {
       },
     );
 
-    it('goes on if OPA is only stricter, and now denies 03:30', async () => {
+    it('denies 03:30 with OPA even before it is confirmed', async () => {
       const { rita } = getPeople();
       const pipeline = 'leading-zero';
+      expect(await readPolicy(pipeline)).toHaveProperty('upgradeReview');
       expect(
         await requestDeployment(rita, pipeline, 'at-night', 'new'),
       ).toMatchObject({ state: 'Rejected', by: ['policy'] });
-      expect(await listReasonsToWait(pipeline)).toEqual(ONLY_A_REQUEST);
-      expect(await readPolicy(pipeline)).not.toHaveProperty('upgradeReview');
-    });
-
-    // The test of its daily limit shows that it still auto-approves.
-    it('needs no review if it is unaffected', async () => {
-      expect(await readPolicy(RULE_PIPELINE)).not.toHaveProperty(
-        'upgradeReview',
-      );
     });
   });
 }

@@ -123,6 +123,15 @@ func (o outline) resolve(term *ast.Term, rule *ast.Rule, depth int) []*ast.Term 
 	return []*ast.Term{term}
 }
 
+// `deny contains x` and `limits[x] := y` are empty if nothing matches.
+func isCollection(rule *ast.Rule) bool {
+	return rule.Head.RuleKind() == ast.MultiValue || !rule.Head.Ref().IsGround()
+}
+
+func isUnconditional(rule *ast.Rule) bool {
+	return rule.Head.Value != nil && len(rule.Body) == 1 && rule.Body[0].String() == "true"
+}
+
 // Follows constant keys and `[_]`. Any other key may skip the bad values.
 func selectPath(values []*ast.Term, path ast.Ref) []*ast.Term {
 	for _, key := range path {

@@ -21,7 +21,7 @@ var escapes = map[string]string{"<": "u003c", ">": "u003e", "&": "u0026"}
 
 var namedGroup = regexp.MustCompile(`\(\?P?<\w+>`)
 
-// Finds searches for <, > or & in the result of json.marshal, which escapes them. regorus kept them.
+// Finds searches for <, > or & in the result of json.marshal, which escapes them.
 func findEscapedSearches(o outline, entrypoints []string, data ast.Value) []problem {
 	findings := []problem{}
 	calls := o.usedCalls(entrypoints)
@@ -43,7 +43,7 @@ func findEscapedSearches(o outline, entrypoints []string, data ast.Value) []prob
 		for character, escape := range escapes {
 			// A policy that names the escape has allowed for it.
 			if pattern.mentions(character) && !pattern.mentions(escape) && !text.mentions(escape) {
-				findings = append(findings, toFinding("marshal", call.at))
+				findings = append(findings, newProblem("marshal", string(call.at.Text), call.at))
 				break
 			}
 		}

@@ -23,10 +23,9 @@ const softMemoryLimit = 176 << 20
 type call struct {
 	Query string `json:"query"`
 	// Several queries, for each input of a list.
-	Queries      []string `json:"queries"`
-	Functions    []string `json:"functions"`
-	Defines      string   `json:"defines"`
-	ChangedForms []string `json:"changedForms"`
+	Queries         []string `json:"queries"`
+	Defines         string   `json:"defines"`
+	EscapedSearches []string `json:"escapedSearches"`
 }
 
 // A problem is an error or a finding, with its place if OPA knows it.
@@ -96,10 +95,8 @@ func handle(request []byte) (*any, error) {
 		result, err = p.evaluateAll(c.Queries, lines[2])
 	case c.Defines != "":
 		result = len(p.compiler.GetRules(ast.MustParseRef(c.Defines))) > 0
-	case c.ChangedForms != nil:
-		result = findChangedForms(p.outline, c.ChangedForms, p.data)
-	case c.Functions != nil:
-		result = listFunctions(p.outline, c.Functions)
+	case c.EscapedSearches != nil:
+		result = findEscapedSearches(p.outline, c.EscapedSearches, p.data)
 	}
 	return &result, err
 }

@@ -142,3 +142,12 @@ func bindingsOf(name ast.Var, rule *ast.Rule) (bindings []binding) {
 	})
 	return bindings
 }
+
+// Returns the call behind `some x in xs`, or nil.
+func iterationOf(expr *ast.Expr) ast.Call {
+	if some, ok := expr.Terms.(*ast.SomeDecl); ok {
+		call, _ := some.Symbols[0].Value.(ast.Call)
+		return call
+	}
+	return nil
+}

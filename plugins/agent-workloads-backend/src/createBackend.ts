@@ -130,12 +130,9 @@ export function createBackend(options: BackendOptions): Backend {
     },
     async stop() {
       await Promise.all(background.map(service => service.stop?.()));
-      await Promise.all([
-        services.policyUpgrade.stop(),
-        ...clusterClients.map(({ pipelinePolicies }) =>
-          pipelinePolicies.stop(),
-        ),
-      ]);
+      await Promise.all(
+        clusterClients.map(({ pipelinePolicies }) => pipelinePolicies.stop()),
+      );
     },
   };
 }

@@ -97,7 +97,7 @@ export const agentWorkloadsPlugin = createBackendPlugin({
         const edges = openEdges(config, { policy, logger });
         const backend = createBackend({ backstage, db, config, edges, signer });
         if (policy instanceof RegoPolicyEvaluator)
-          await policy.start(backend.services.policyUpgrade);
+          await policy.start(backend.services.policyHolds);
         httpRouter.use(backend.router);
         lifecycle.addStartupHook(async () => {
           // The services listen to the caches before these fill.

@@ -592,7 +592,7 @@ export const spec = {
           "Policies"
         ],
         "summary": "Confirm a policy after an upgrade",
-        "description": "Confirms that a policy written for another Rego engine is still correct with OPA, so that it can auto-approve again. First review the differences in `upgradeReview`, which `getPolicy` returns. A policy that doesn't compile must be corrected instead.",
+        "description": "Confirms that a policy written for the Rego engine of releases up to 0.2.0 is still correct with OPA, so that it can auto-approve again. `getPolicy` returns `upgradeReview` for a policy that needs this. A policy that doesn't compile must be corrected instead.",
         "requestBody": {
           "required": true,
           "content": {
@@ -12426,14 +12426,14 @@ export const spec = {
           },
           "upgradeReview": {
             "type": "object",
-            "description": "Present if the policy was written for another Rego engine, and OPA may evaluate it differently. The policy auto-approves nothing until somebody corrects it with `putPolicy`, or accepts the differences with `confirmPolicy`.",
+            "description": "Present if the policy was written for the Rego engine of releases up to 0.2.0, because OPA may evaluate it differently. The policy auto-approves nothing until somebody saves it with `putPolicy`, or confirms it with `confirmPolicy`.",
             "required": [
               "findings"
             ],
             "properties": {
               "findings": {
                 "type": "array",
-                "description": "The parts of the policy that OPA rejects, or may evaluate differently.",
+                "description": "Why OPA can't compile the policy. Empty if it compiles.",
                 "items": {
                   "type": "object",
                   "required": [
@@ -12446,7 +12446,7 @@ export const spec = {
                     },
                     "message": {
                       "type": "string",
-                      "description": "What OPA rejects or treats differently at this place."
+                      "description": "What OPA rejects at this place."
                     },
                     "isError": {
                       "type": "boolean",
@@ -13002,7 +13002,7 @@ export const spec = {
               },
               "needsReview": {
                 "type": "boolean",
-                "description": "True if a check after an upgrade found that this auto-approval rule may cover actions that approvers mostly rejected. Check the rule, then remove it, or clear the flag by calling `changeRule` with `keep` or `renew`."
+                "description": "True if this auto-approval rule is from a release up to 0.2.0, and so may cover actions that approvers mostly rejected. Check the rule, then remove it, or clear the flag by calling `changeRule` with `keep` or `renew`."
               },
               "spotChecks": {
                 "type": "object",

@@ -189,7 +189,7 @@ paths:
       operationId: confirmPolicy
       tags: [Policies]
       summary: Confirm a policy after an upgrade
-      description: "Confirms that a policy written for another Rego engine is still correct with OPA, so that it can auto-approve again. First review the differences in `upgradeReview`, which `getPolicy` returns. A policy that doesn't compile must be corrected instead."
+      description: "Confirms that a policy written for the Rego engine of releases up to 0.2.0 is still correct with OPA, so that it can auto-approve again. `getPolicy` returns `upgradeReview` for a policy that needs this. A policy that doesn't compile must be corrected instead."
       requestBody:
         required: true
         content:
@@ -3392,18 +3392,18 @@ components:
         problem: { type: string, description: Why the backend can't read the pipeline's policy file. No gate of the pipeline passes until this is fixed. Errors in the Rego source aren't reported here. }
         upgradeReview:
           type: object
-          description: 'Present if the policy was written for another Rego engine, and OPA may evaluate it differently. The policy auto-approves nothing until somebody corrects it with `putPolicy`, or accepts the differences with `confirmPolicy`.'
+          description: 'Present if the policy was written for the Rego engine of releases up to 0.2.0, because OPA may evaluate it differently. The policy auto-approves nothing until somebody saves it with `putPolicy`, or confirms it with `confirmPolicy`.'
           required: [findings]
           properties:
             findings:
               type: array
-              description: The parts of the policy that OPA rejects, or may evaluate differently.
+              description: Why OPA can't compile the policy. Empty if it compiles.
               items:
                 type: object
                 required: [message]
                 properties:
                   line: { type: integer, description: The line number in the policy's source. }
-                  message: { type: string, description: What OPA rejects or treats differently at this place. }
+                  message: { type: string, description: What OPA rejects at this place. }
                   isError: { type: boolean, description: True if OPA can't compile the policy. }
         warnings: &policyWarnings { type: array, description: 'Parts of the policy that fail or have no effect, such as an invalid pattern or an unused rule. Testing a draft also reports the errors from evaluating past gates.', items: { type: string } }
         mayEdit: { type: boolean, description: Whether the caller may change the pipeline's policy. }
@@ -3551,7 +3551,7 @@ components:
             week: *passed
             examples: { type: array, description: "Examples of gates at which this auto-approval rule approved actions in the last seven days. Empty unless the caller is one of the rule's authors, or has `agentworkload.pipeline.govern`.", items: { $ref: '#/components/schemas/GateLink' } }
             gates: { type: array, description: "The most recent of the manually approved gates on which this auto-approval rule was based. Empty unless the caller is one of the rule's authors, or has `agentworkload.pipeline.govern`.", items: { $ref: '#/components/schemas/GateLink' } }
-            needsReview: { type: boolean, description: 'True if a check after an upgrade found that this auto-approval rule may cover actions that approvers mostly rejected. Check the rule, then remove it, or clear the flag by calling `changeRule` with `keep` or `renew`.' }
+            needsReview: { type: boolean, description: 'True if this auto-approval rule is from a release up to 0.2.0, and so may cover actions that approvers mostly rejected. Check the rule, then remove it, or clear the flag by calling `changeRule` with `keep` or `renew`.' }
             spotChecks:
               type: object
               description: "The results of the auto-approval rule's last 30 spot checks. A spot check sends a gate that the rule matches to approvers anyway, to measure how often they disagree with the rule. Absent if the rule has no spot checks."

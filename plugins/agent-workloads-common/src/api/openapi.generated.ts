@@ -150,7 +150,7 @@ export interface paths {
         put?: never;
         /**
          * Confirm a policy after an upgrade
-         * @description Confirms that a policy written for another Rego engine is still correct with OPA, so that it can auto-approve again. First review the differences in `upgradeReview`, which `getPolicy` returns. A policy that doesn't compile must be corrected instead.
+         * @description Confirms that a policy written for the Rego engine of releases up to 0.2.0 is still correct with OPA, so that it can auto-approve again. `getPolicy` returns `upgradeReview` for a policy that needs this. A policy that doesn't compile must be corrected instead.
          */
         post: operations["confirmPolicy"];
         delete?: never;
@@ -4280,13 +4280,13 @@ export interface components {
             revision?: string;
             /** @description Why the backend can't read the pipeline's policy file. No gate of the pipeline passes until this is fixed. Errors in the Rego source aren't reported here. */
             problem?: string;
-            /** @description Present if the policy was written for another Rego engine, and OPA may evaluate it differently. The policy auto-approves nothing until somebody corrects it with `putPolicy`, or accepts the differences with `confirmPolicy`. */
+            /** @description Present if the policy was written for the Rego engine of releases up to 0.2.0, because OPA may evaluate it differently. The policy auto-approves nothing until somebody saves it with `putPolicy`, or confirms it with `confirmPolicy`. */
             upgradeReview?: {
-                /** @description The parts of the policy that OPA rejects, or may evaluate differently. */
+                /** @description Why OPA can't compile the policy. Empty if it compiles. */
                 findings: {
                     /** @description The line number in the policy's source. */
                     line?: number;
-                    /** @description What OPA rejects or treats differently at this place. */
+                    /** @description What OPA rejects at this place. */
                     message: string;
                     /** @description True if OPA can't compile the policy. */
                     isError?: boolean;
@@ -4492,7 +4492,7 @@ export interface components {
             examples: components["schemas"]["GateLink"][];
             /** @description The most recent of the manually approved gates on which this auto-approval rule was based. Empty unless the caller is one of the rule's authors, or has `agentworkload.pipeline.govern`. */
             gates: components["schemas"]["GateLink"][];
-            /** @description True if a check after an upgrade found that this auto-approval rule may cover actions that approvers mostly rejected. Check the rule, then remove it, or clear the flag by calling `changeRule` with `keep` or `renew`. */
+            /** @description True if this auto-approval rule is from a release up to 0.2.0, and so may cover actions that approvers mostly rejected. Check the rule, then remove it, or clear the flag by calling `changeRule` with `keep` or `renew`. */
             needsReview?: boolean;
             /** @description The results of the auto-approval rule's last 30 spot checks. A spot check sends a gate that the rule matches to approvers anyway, to measure how often they disagree with the rule. Absent if the rule has no spot checks. */
             spotChecks?: {

@@ -529,35 +529,40 @@ it('gives back a text that is not saved, and says if the policy has changed sinc
 });
 
 describe('a policy from before the upgrade', () => {
-  const finding = { line: 3, message: 'It is no longer true.' };
+  const error = { line: 3, message: 'Line 3 is invalid.', isError: true };
+  const WHY = /written before OPA became the policy engine/;
   const CONFIRM = { name: 'Confirm this policy' };
 
-  it('shows the findings, and lets its owner confirm it', async () => {
+  it('says why it is held, and lets its owner confirm it', async () => {
     await open({
       policy: {
         ...SAVED,
         mayEdit: true,
-        upgradeReview: { findings: [finding] },
+        upgradeReview: { findings: [] },
       },
     });
-    const item = (await screen.findByText('Line 3:')).closest('li');
-    expect(item).toHaveTextContent('Line 3: It is no longer true.');
+    expect(await screen.findByText(WHY)).toHaveTextContent('Then confirm it');
     await userEvent.click(screen.getByRole('button', CONFIRM));
     expect(await screen.findByText(/^Confirmed\./)).toBeInTheDocument();
-    expect(item).not.toBeInTheDocument();
+    expect(screen.queryByText(WHY)).not.toBeInTheDocument();
   });
 
   it.each([
-    ['that does not compile', true, true, /Correct the policy below, and save/],
+    [
+      'that does not compile',
+      true,
+      true,
+      /Line 3 is invalid.*Correct the policy below, and save/,
+    ],
     ['without the permission', false, false, /Only governors can change it/],
   ])(
     'offers no confirmation for one %s',
     async (_, mayEdit, isError, advice) => {
-      const upgradeReview = { findings: [{ ...finding, isError }] };
+      const upgradeReview = { findings: isError ? [error] : [] };
       const editRefusal = mayEdit ? undefined : 'Only governors can change it';
       await open({ policy: { ...SAVED, mayEdit, editRefusal, upgradeReview } });
       expect(
-        (await screen.findByText('Line 3:')).closest('[role=alert]'),
+        (await screen.findByText(WHY)).closest('[role=alert]'),
       ).toHaveTextContent(advice);
       expect(screen.queryByRole('button', CONFIRM)).not.toBeInTheDocument();
     },

@@ -9,7 +9,7 @@ import { useText } from '../shared/hooks/useText';
 import { useConfirmPolicy } from './usePolicy';
 import { RefText } from '../shared/components/RefText';
 
-/** Says why a policy from before the upgrade auto-approves nothing, and lets its owner confirm it. */
+/** Says why a policy from before OPA auto-approves nothing, and lets its owner confirm it. */
 export const UpgradeReview = (props: {
   pipeline: PipelineRef;
   policy: PipelinePolicy;
@@ -24,20 +24,13 @@ export const UpgradeReview = (props: {
         {t('policy.upgrade.confirmed')}
       </Notice>
     ) : null;
-  const { findings } = upgradeReview;
-  const canConfirm = mayEdit && !findings.some(({ isError }) => isError);
+  const error = upgradeReview.findings.find(({ isError }) => isError);
+  const canConfirm = mayEdit && !error;
   const advice = canConfirm ? 'correctOrConfirm' : 'correct';
   return (
     <Notice severity="warning" title={t('policy.upgrade.title')} gutterBottom>
       {t('policy.upgrade.why')}
-      <ul style={{ paddingLeft: 16 }}>
-        {findings.map(({ line, message }, index) => (
-          <li key={index}>
-            {line && <b>{t('policy.upgrade.line', { line: String(line) })} </b>}
-            {message}
-          </li>
-        ))}
-      </ul>
+      {error ? <p>{error.message}</p> : ' '}
       {mayEdit ? t(`policy.upgrade.${advice}`) : <RefText text={editRefusal} />}
       {canConfirm && (
         <div style={{ marginTop: 8 }}>

@@ -20,12 +20,11 @@ export const policyMessages = {
   },
   upgrade: {
     title: 'This policy auto-approves nothing until its owner checks it',
-    why: 'Since the upgrade, OPA itself evaluates policies, and it may allow what this policy used to deny:',
-    line: 'Line {{line}}:',
+    why: 'It was written before OPA became the policy engine, and OPA may allow what it used to deny. For example, a rule with “not” may no longer apply if a value is missing.',
     correct:
-      'Correct the policy below, and save it. If it comes from Git, correct it there.',
+      'Correct the policy below, and save it. If it comes from Git, correct it there, and then confirm it here.',
     correctOrConfirm:
-      'Correct the policy below, or in Git if it comes from there. If it means what you want as it is, confirm it.',
+      'Check it with Try. Then confirm it, or correct it below and save it. After a correction in Git, confirm it here.',
     confirm: 'Confirm this policy',
     confirmed: 'Confirmed. Open gates are evaluated again in a moment.',
     failed: 'Couldn’t confirm the policy',

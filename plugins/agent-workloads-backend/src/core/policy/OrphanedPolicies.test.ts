@@ -25,7 +25,7 @@ async function verdictOn(options: {
   await store.changePolicies('demo', { 'pay.rego': 'package x' }, '');
   const change = { at: decidedAt } as PolicyChange;
   const policies = new PipelinePolicies({
-    policyUpgrade: { listFindings: async () => [] },
+    policyHolds: { isHeld: async () => false },
     policyChanges: { getLatest: async () => undefined },
     store,
     orphanedPolicies: new OrphanedPolicies({

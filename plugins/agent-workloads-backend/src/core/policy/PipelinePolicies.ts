@@ -4,16 +4,16 @@ import { applyPolicyErrors } from '../domain/rules/policyErrors';
 import { findRuleOrigin } from '../domain/rules/origins';
 import type { PipelineVerdict } from '../domain/rules/overruleWithTeamRules';
 import type { ClusterStore } from '../kube/ClusterStore';
+import { evaluateUnconfirmed } from './evaluateUnconfirmed';
 import { readPolicy, type PipelineKey } from './findPolicy';
 import {
   buildOrphanedPolicyReason,
   type OrphanedPolicies,
 } from './OrphanedPolicies';
 import type { PolicyChangeStore } from './PolicyChangeStore';
+import type { PolicyHolds } from './PolicyHolds';
 import { PolicyInterruptedError } from './PolicyWorker';
 import type { RegoEngine } from './RegoEngine';
-import { evaluateUnconfirmed } from './upgrade/evaluateUnconfirmed';
-import type { PolicyUpgrade } from './upgrade/PolicyUpgrade';
 
 /** An idle worker thread is stopped after this time. */
 const IDLE_TIMEOUT_MS = 60_000;
@@ -29,7 +29,7 @@ interface Options {
   >;
   orphanedPolicies: Pick<OrphanedPolicies, 'findPossiblePredecessors'>;
   policyChanges: Pick<PolicyChangeStore, 'getLatest'>;
-  policyUpgrade: Pick<PolicyUpgrade, 'listFindings'>;
+  policyHolds: Pick<PolicyHolds, 'isHeld'>;
   openEngine(): RegoEngine;
   clock: Clock;
 }
@@ -69,7 +69,7 @@ export class PipelinePolicies {
     input: PolicyInput,
     { signal, read = {} }: { signal: AbortSignal; read?: SharedPolicyRead },
   ): Promise<PipelineVerdict | undefined> {
-    const { orphanedPolicies, store, policyUpgrade } = this.#options;
+    const { orphanedPolicies, store, policyHolds } = this.#options;
     read.result ??= await readPolicy(store, key);
     const { policies, found } = read.result;
     if (!found) {
@@ -86,12 +86,12 @@ export class PipelinePolicies {
         : undefined;
     }
     if ('problem' in found) throw new Error(found.problem);
-    const findings = await policyUpgrade.listFindings(store, key, found);
+    const isHeld = await policyHolds.isHeld(store, key, found.text);
     return this.#withEngine(key.namespace, async rego => {
       const decide = () => rego.decide(found, input, signal);
-      if (findings.length > 0)
+      if (isHeld)
         return evaluateUnconfirmed(
-          { file: found.name, findings },
+          { file: found.name, source: 'pipeline' },
           signal,
           decide,
         );

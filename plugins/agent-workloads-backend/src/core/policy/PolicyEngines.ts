@@ -37,11 +37,17 @@ export class PolicyEngines implements PolicyEnginesExtensionPoint {
 /** Adds the engines that come with the plugin, in the same way as modules do. */
 export function addBuiltInEngines(
   engines: PolicyEnginesExtensionPoint,
-  { file, settings, opa }: PolicyConfig,
+  { file, settings, confirmedRevision, opa }: PolicyConfig,
 ): void {
   engines.addEngine(
     'built-in',
-    options => new RegoPolicyEvaluator({ ...options, file, settings }),
+    options =>
+      new RegoPolicyEvaluator({
+        ...options,
+        file,
+        settings,
+        confirmedRevision,
+      }),
   );
   if (opa) {
     engines.addEngine(

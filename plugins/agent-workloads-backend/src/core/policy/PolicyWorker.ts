@@ -20,8 +20,7 @@ export interface RegoRequest {
     | { query: string }
     | { queries: string[] }
     | { defines: string }
-    | { changedForms: string[] }
-    | { functions: string[] };
+    | { escapedSearches: string[] };
   input?: unknown;
 }
 

@@ -14,7 +14,11 @@ import {
 } from '../domain/rules/vetoPolicy';
 import { TEAM_RULES_ENTRYPOINT, type TeamRule } from '../domain/rules/teamRule';
 import type { PolicyText, RegoProblem } from './formatRegoErrors';
-import { PolicyWorker, type RegoRequest } from './PolicyWorker';
+import {
+  InvalidPolicyError,
+  PolicyWorker,
+  type RegoRequest,
+} from './PolicyWorker';
 import { DECISION_PATH, readTeamRules } from './parsePolicyDecision';
 import {
   listErrorReasons,
@@ -179,14 +183,29 @@ export class RegoEngine {
     return result;
   }
 
-  /** The expressions that could be true in the engine of earlier releases where they aren't in OPA. */
-  async findChangedForms(
+  /** Undefined if OPA compiles the policy. */
+  async findCompileError(
+    policy: PolicyText,
+    signal: AbortSignal,
+  ): Promise<InvalidPolicyError | undefined> {
+    try {
+      const call = { defines: DECISION_RULE };
+      await this.#run({ policies: [policy], call }, signal);
+      return undefined;
+    } catch (error) {
+      if (error instanceof InvalidPolicyError) return error;
+      throw error;
+    }
+  }
+
+  /** The searches for <, > or & in the result of json.marshal, which escapes them. */
+  async findEscapedSearches(
     policy: PolicyText,
     signal: AbortSignal,
   ): Promise<RegoProblem[]> {
-    const call = { changedForms: ENTRYPOINTS };
-    const forms = await this.#run({ policies: [policy], call }, signal);
-    return forms as RegoProblem[];
+    const call = { escapedSearches: ENTRYPOINTS };
+    const searches = await this.#run({ policies: [policy], call }, signal);
+    return searches as RegoProblem[];
   }
 
   /** The calls with a constant argument that can never work. */
@@ -195,16 +214,6 @@ export class RegoEngine {
     signal: AbortSignal,
   ): Promise<PolicyError[]> {
     return (await this.#runBatch(policy, [], [], signal)).invalidConstants;
-  }
-
-  /** The built-in functions that the decision depends on, with their lines. */
-  async listFunctions(
-    policy: PolicyText,
-    signal: AbortSignal,
-  ): Promise<Record<string, number[]>> {
-    const call = { functions: [DECISION_RULE] };
-    const lines = await this.#run({ policies: [policy], call }, signal);
-    return lines as Record<string, number[]>;
   }
 
   /** The requests among the inputs for which the policy has only a veto. */

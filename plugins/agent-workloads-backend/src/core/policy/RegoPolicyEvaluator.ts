@@ -5,14 +5,14 @@ import type {
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { raceWithSignal } from '../runtime/raceWithSignal';
+import { evaluateUnconfirmed } from './evaluateUnconfirmed';
+import type { PolicyHolds } from './PolicyHolds';
 import { readPolicyFile } from './readPolicyFile';
 import {
   type PolicyText,
   RegoEngine,
   computePolicyRevision,
 } from './RegoEngine';
-import { evaluateUnconfirmed } from './upgrade/evaluateUnconfirmed';
-import type { PolicyUpgrade } from './upgrade/PolicyUpgrade';
 
 /** The policy that comes with the plugin. */
 export const SHIPPED_POLICY = resolvePackagePath(
@@ -25,6 +25,8 @@ export interface RegoPolicyOptions {
   file?: string;
   /** The policy reads them from `data.agent_workloads.settings`. */
   settings?: object;
+  /** Ends the hold of a `file` from before OPA. */
+  confirmedRevision?: string;
   timeoutMs: number;
 }
 
@@ -33,12 +35,18 @@ export class RegoPolicyEvaluator implements PolicyEngine {
   readonly engine = 'built-in';
   readonly #rego: RegoEngine;
   readonly #file: string;
+  readonly #confirmedRevision: string | undefined;
   #shipped: PolicyText | undefined;
-  #upgrade: PolicyUpgrade | undefined;
+  #holds: PolicyHolds | undefined;
   #isDeferred = false;
 
-  constructor({ file = SHIPPED_POLICY, ...options }: RegoPolicyOptions) {
+  constructor({
+    file = SHIPPED_POLICY,
+    confirmedRevision,
+    ...options
+  }: RegoPolicyOptions) {
     this.#file = file;
+    this.#confirmedRevision = confirmedRevision;
     this.#rego = new RegoEngine(options);
   }
 
@@ -47,9 +55,9 @@ export class RegoPolicyEvaluator implements PolicyEngine {
     this.#isDeferred = this.#file === SHIPPED_POLICY;
   }
 
-  /** Subjects an own file to the upgrade check, and waits until the policy is compiled. */
-  async start(upgrade: PolicyUpgrade): Promise<void> {
-    if (this.#file !== SHIPPED_POLICY) this.#upgrade = upgrade;
+  /** Holds an own file if it predates OPA, and waits until the policy is compiled. */
+  async start(holds: PolicyHolds): Promise<void> {
+    if (this.#file !== SHIPPED_POLICY) this.#holds = holds;
     await this.compile();
   }
 
@@ -66,11 +74,10 @@ export class RegoPolicyEvaluator implements PolicyEngine {
     { signal }: { signal: AbortSignal },
   ): Promise<PolicyVerdict> {
     const policy = await this.#readPolicy();
-    const findings = (await this.#upgrade?.listPlatformFindings(policy)) ?? [];
     const decide = () => this.#decide(policy, input, signal);
-    if (findings.length > 0)
+    if (await this.#describeHold(policy))
       return evaluateUnconfirmed(
-        { file: policy.name, findings },
+        { file: policy.name, source: 'platform' },
         signal,
         decide,
       );
@@ -89,10 +96,14 @@ export class RegoPolicyEvaluator implements PolicyEngine {
       .check(policy, new AbortController().signal)
       .catch(async error => {
         // People can still decide at the gates of such a policy, so the backend must stay ready.
-        if (!(await this.#upgrade?.listPlatformFindings(policy))?.length)
-          throw error;
+        if (!(await this.#holds?.isPlatformHeld(policy.text))) throw error;
       });
     await raceWithSignal(checked, signal);
+  }
+
+  /** Says why the policy auto-approves nothing and what to do, if it is held. */
+  async describeHold(): Promise<string | undefined> {
+    return this.#describeHold(await this.#readPolicy());
   }
 
   async source(): Promise<{ text: string }> {
@@ -102,6 +113,24 @@ export class RegoPolicyEvaluator implements PolicyEngine {
 
   stop(): Promise<void> {
     return this.#rego.stop();
+  }
+
+  async #describeHold(policy: PolicyText): Promise<string | undefined> {
+    const { name, text } = policy;
+    if (!(await this.#holds?.isPlatformHeld(text))) return undefined;
+    const problem = `The platform policy ${name} predates the OPA engine, so nothing is auto-approved.`;
+    const { signal } = new AbortController();
+    const error = await this.#rego.findCompileError(policy, signal);
+    if (error) return `${problem} Correct it first. ${error.message}`;
+    // The config may still have a confirmation from 0.3.0, which didn't warn about json.marshal.
+    const revision = computePolicyRevision(
+      text,
+      text.includes('json.marshal') ? { form: 'marshal' } : {},
+    );
+    if (revision !== this.#confirmedRevision)
+      return `${problem} Check that it still denies what it should, then confirm it: set agentWorkloads.policy.confirmedRevision to ${revision}.`;
+    await this.#holds?.releasePlatform(text);
+    return undefined;
   }
 
   async #decide(

@@ -32,7 +32,7 @@ export function formatRegoErrors(
 }
 
 /** One mistake often causes more errors, so this keeps the first of each line, and only a few. */
-export function dropRepeats(errors: readonly RegoProblem[]): RegoProblem[] {
+function dropRepeats(errors: readonly RegoProblem[]): RegoProblem[] {
   return errors
     .filter(
       ({ file, line }, index) =>
@@ -43,7 +43,7 @@ export function dropRepeats(errors: readonly RegoProblem[]): RegoProblem[] {
 }
 
 /** Keeps OPA's own words, which people can search for, and adds what to do where they don't say it. */
-export function explainRegoError(
+function explainRegoError(
   { code, message, line = 0, column = 0 }: RegoProblem,
   text = '',
 ): string {

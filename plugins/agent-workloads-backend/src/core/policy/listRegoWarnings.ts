@@ -1,9 +1,5 @@
 import { toErrorReason } from '../domain/rules/policyErrors';
 import type { PolicyText, RegoEngine } from './RegoEngine';
-import {
-  ESCAPED_SEARCH_ADVICE,
-  ESCAPED_SEARCH_FORM,
-} from './upgrade/checkLegacyPolicy';
 
 const MAX_SEARCHES = 5;
 
@@ -14,20 +10,19 @@ export async function listRegoWarnings(
   signal: AbortSignal,
 ): Promise<string[]> {
   const constants = await rego.findInvalidConstants(policy, signal);
-  const forms = policy.text.includes('marshal')
-    ? await rego.findChangedForms(policy, signal)
+  const searches = policy.text.includes('marshal')
+    ? await rego.findEscapedSearches(policy, signal)
     : [];
   return [
     ...constants.map(error => {
       const { message } = toErrorReason(error);
       return `${message} This argument can never work, so nothing is auto-approved until you correct it.`;
     }),
-    ...forms
-      .filter(({ code }) => code === ESCAPED_SEARCH_FORM)
+    ...searches
       .slice(0, MAX_SEARCHES)
       .map(
         ({ line, column }) =>
-          `The search in ${policy.name}, line ${line}, column ${column} never finds ${ESCAPED_SEARCH_ADVICE}.`,
+          `The search in ${policy.name}, line ${line}, column ${column} never finds <, > or &, because json.marshal escapes them. Search the field itself, or sprintf("%v", [value]).`,
       ),
   ];
 }

@@ -71,7 +71,7 @@ decision := {"verdict": "allow"} if count([1 | n[_] + n[_] + n[_] < 0]) == 0`;
   const { text } = limit(100);
   await store.changePolicies('good', { 'refunds.rego': text }, '');
   const policies = new PipelinePolicies({
-    policyUpgrade: { listFindings: async () => [] },
+    policyHolds: { isHeld: async () => false },
     policyChanges: { getLatest: async () => undefined },
     store,
     orphanedPolicies: { findPossiblePredecessors: async () => [] },
@@ -92,7 +92,7 @@ it('shares an idle thread between environments', async () => {
   const store = new InMemoryClusterStore();
   const openEngine = jest.fn(() => rego);
   const policies = new PipelinePolicies({
-    policyUpgrade: { listFindings: async () => [] },
+    policyHolds: { isHeld: async () => false },
     policyChanges: { getLatest: async () => undefined },
     orphanedPolicies: { findPossiblePredecessors: async () => [] },
     store,
@@ -126,7 +126,7 @@ it('gives no verdict while the portal can not read the policy', async () => {
   const unreadable = { 'refunds.rego': 'it is not UTF-8' };
   store.policies.set('demo', { files: {}, unreadable, version: '1' });
   const policies = new PipelinePolicies({
-    policyUpgrade: { listFindings: async () => [] },
+    policyHolds: { isHeld: async () => false },
     policyChanges: { getLatest: async () => undefined },
     store,
     orphanedPolicies: { findPossiblePredecessors: async () => [] },

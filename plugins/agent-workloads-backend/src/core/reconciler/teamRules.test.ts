@@ -152,7 +152,7 @@ async function aGate({
     new RegoEngine({ timeoutMs: pipelineTimeoutMs });
   engines.set(pipelineTimeoutMs, engine);
   const own = new PipelinePolicies({
-    policyUpgrade: { listFindings: async () => [] },
+    policyHolds: { isHeld: async () => false },
     store,
     policyChanges,
     clock,

@@ -54,9 +54,9 @@ import { createUnreadableStore } from '../storage/artifacts/ArtifactStores';
 import { UsageCollector } from '../reconciler/usage/UsageCollector';
 import { OrphanedPolicies } from '../policy/OrphanedPolicies';
 import { PolicyHealth } from '../policy/PolicyHealth';
-import { PolicyUpgrade } from '../policy/upgrade/PolicyUpgrade';
+import { PolicyHolds } from '../policy/PolicyHolds';
 import { RegoPolicyEvaluator } from '../policy/RegoPolicyEvaluator';
-import { LegacyPolicyStore } from '../policy/upgrade/LegacyPolicyStore';
+import { LegacyPolicyStore } from '../policy/LegacyPolicyStore';
 import { PipelinePolicies } from '../policy/PipelinePolicies';
 import { evaluatePolicies } from '../policy/evaluatePolicies';
 import { type StartLimits, createAdmit } from '../admission/admit';
@@ -240,14 +240,10 @@ function withPolicies(base: ReturnType<typeof withStores>) {
     ...base,
     orphanedPolicies: new OrphanedPolicies(base),
     policyHealth: new PolicyHealth({ ...base, engine: policy }),
-    policyUpgrade: new PolicyUpgrade({
-      ...base,
-      settings: config.policy.settings,
-      confirmedRevision: config.policy.confirmedRevision,
-      file:
-        policy instanceof RegoPolicyEvaluator ? config.policy.file : undefined,
-      legacyPolicies: new LegacyPolicyStore(db, clock),
-    }),
+    policyHolds: new PolicyHolds(
+      new LegacyPolicyStore(db, clock),
+      policy instanceof RegoPolicyEvaluator ? config.policy.file : undefined,
+    ),
   };
   const openEngine = () => base.openRegoEngine(PIPELINE_POLICY_MS);
   return {

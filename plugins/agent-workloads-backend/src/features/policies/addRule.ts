@@ -16,8 +16,8 @@ export interface NewRule extends PolicyDraft {
   acceptedRate?: number;
   /** The version of the rule that it replaces. Absent in requests that an earlier version stored. */
   base?: string;
-  /** Absent in requests from a version whose form missed rejections of a command with other parameters. */
-  commandCheck?: 'passed';
+  /** False in requests from releases up to 0.2.0, whose form could miss rejections. */
+  isReviewed?: false;
 }
 
 /** Adds the rule to the policy and saves it with the caller's permissions. */
@@ -28,7 +28,7 @@ export async function addRule(
 ): Promise<void> {
   const saved = await loadPolicy(context, ref);
   const { version, problem } = saved;
-  const { name, gates, acceptedRate, commandCheck } = rule;
+  const { name, gates, acceptedRate, isReviewed } = rule;
   if (problem) throw new Error(problem);
   // A request can wait for days, and must not undo what somebody did to the rule meanwhile.
   const expected = [rule.base, getRuleVersion(rule.text, name)];
@@ -41,13 +41,7 @@ export async function addRule(
     ref,
     { ...upsertTeamRule(saved, rule), version },
     {
-      changedRule: {
-        name,
-        gates,
-        acceptedRate,
-        commandCheck,
-        isReviewed: rule.base !== undefined,
-      },
+      changedRule: { name, gates, acceptedRate, isReviewed },
       proposedBy,
       addsRule: true,
     },

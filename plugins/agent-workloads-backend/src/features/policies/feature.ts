@@ -1,4 +1,4 @@
-import { createUpgradeNotifier } from './createUpgradeNotifier';
+import { createPolicyScanner } from './createPolicyScanner';
 import { addPolicyRoutes } from './router';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
@@ -22,7 +22,7 @@ export function initPolicies(
     addPolicyRoutes(own, router, helpers),
   );
   extensions.addClusterController(store =>
-    createUpgradeNotifier(services, store),
+    createPolicyScanner(services, store),
   );
   // If the task is running already, the next run tells the authors.
   autoApprovals.spotChecks.onPause = () =>

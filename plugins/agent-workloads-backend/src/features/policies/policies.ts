@@ -5,7 +5,6 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { assertInteractive } from '../../core/api/callers/CallerResolver';
 import { computeDigest } from '../../core/domain/digest';
-import { hideGates } from '../../core/domain/gate/unconfirmedPolicy';
 import {
   updateRuleOrigins,
   type PolicyEdit,
@@ -52,7 +51,7 @@ async function toPolicyView(
   ref: PipelineRef,
   { store, editable }: PipelineAccess,
 ): Promise<PipelinePolicy> {
-  const { rego, policyChanges, policyUpgrade } = context;
+  const { rego, policyChanges, policyHolds } = context;
   const key = toPipelineKey(ref);
   const { policies, found } = await readPolicy(store, key);
   const { text, tests } = getPolicyDraft(policies.files, ref);
@@ -73,16 +72,14 @@ async function toPolicyView(
     : [];
   const editRefusal = editable.findRefusal(ref, 'change this policy');
   const mayEdit = !editRefusal;
-  const findings =
-    found && 'text' in found
-      ? await policyUpgrade.listFindings(store, key, found)
-      : [];
+  const isHeld =
+    found &&
+    'text' in found &&
+    (await policyHolds.isHeld(store, key, found.text));
   return {
     text,
     tests,
-    ...(findings.length > 0 && {
-      upgradeReview: { findings: mayEdit ? findings : hideGates(findings) },
-    }),
+    ...(isHeld && { upgradeReview: await getUpgradeReview(context, policy) }),
     ...(warnings.length > 0 && { warnings }),
     ...(found && 'problem' in found && { problem: found.problem }),
     ...(text !== '' && {
@@ -100,6 +97,16 @@ async function toPolicyView(
       })),
     }),
   };
+}
+
+async function getUpgradeReview(
+  { rego, signal }: PolicyContext,
+  policy: PolicyText,
+): Promise<PipelinePolicy['upgradeReview']> {
+  const error = await rego.findCompileError(policy, signal);
+  if (!error) return { findings: [] };
+  const { message, problems } = error;
+  return { findings: [{ line: problems[0]?.line, message, isError: true }] };
 }
 
 /**
@@ -120,7 +127,7 @@ export async function writePolicy(
     addsRule?: true;
   } = {},
 ): Promise<PipelinePolicy> {
-  const { rego, clock, policyChanges, policyUpgrade } = context;
+  const { rego, clock, policyChanges, policyHolds } = context;
   const key = toPipelineKey(ref);
   const { text, tests, replaces } = draft;
   const { access, userEntityRef } = await authorizeChange(
@@ -139,8 +146,11 @@ export async function writePolicy(
     await assertTestsPass(context, keys, { text, tests });
   }
   // Otherwise the new text would be taken for one from before the upgrade.
-  await policyUpgrade.scan(store, ref.namespace);
+  await policyHolds.scanNamespace(store, ref.namespace);
   const before = await savePolicy(store, ref, draft);
+  // Whoever changes one rule, or takes over a deleted pipeline's policy, hasn't reviewed the whole text.
+  if (!changedRule && replaces === undefined)
+    await policyHolds.release(store, key, { before: before.text, after: text });
   const at = clock.now().toISOString();
   const origins = updateRuleOrigins(
     await policyChanges.getLatest(store.clusterUid, key),
@@ -169,7 +179,7 @@ export async function writePolicy(
   return toPolicyView(context, ref, access);
 }
 
-/** Lets a policy from before the upgrade auto-approve again, with the meaning that it has in OPA. */
+/** Lets a policy from before OPA auto-approve again, with the meaning that it has now. */
 export async function confirmPolicy(
   context: PolicyContext,
   ref: PipelineRef,
@@ -187,7 +197,10 @@ export async function confirmPolicy(
       `The policy of ${ref.name} doesn't compile, so it can't be confirmed. Correct it, and save it`,
     );
   if (!upgradeReview) return confirmed;
-  await context.policyUpgrade.confirm(access.store, toPipelineKey(ref), policy);
+  await context.policyHolds.release(access.store, toPipelineKey(ref), {
+    before: policy.text,
+    after: policy.text,
+  });
   await context.execution.wakeUps.add('pipeline', ref);
   return confirmed;
 }

@@ -149,7 +149,6 @@ async function propose(
       gates: approvedAt.slice(0, MAX_ORIGIN_LINKS),
       acceptedRate: expectedRate,
       base,
-      commandCheck: 'passed',
     },
     offer: {
       ...effect,

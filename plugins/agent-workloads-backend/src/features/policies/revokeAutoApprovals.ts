@@ -34,7 +34,7 @@ export async function revokeAutoApprovals(
  * that could affect a denial.
  */
 export async function deleteTeamRules(
-  { policyUpgrade }: CoreServices,
+  { policyHolds }: CoreServices,
   store: ClusterStore,
   key: PipelineKey,
 ): Promise<void> {
@@ -50,8 +50,8 @@ export async function deleteTeamRules(
       'text' in found &&
       text !== before.text &&
       !text.includes(TEAM_RULES_ENTRYPOINT) &&
-      // A changed text would count as confirmed.
-      (await policyUpgrade.listFindings(store, key, found)).length === 0;
+      // Its hold could end with the change, if its pipeline comes back under another name.
+      !(await policyHolds.isHeld(store, key, found.text));
     const files = { [names.text]: text, [names.tests]: tests || null };
     return async () => {
       if (isSafe)

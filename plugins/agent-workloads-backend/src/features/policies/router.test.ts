@@ -386,7 +386,7 @@ decision := {"verdict": "deny"} if not input.requester in {"ada"}`;
     '',
   );
   const { version, upgradeReview } = await read();
-  expect(upgradeReview.findings).toMatchObject([{ line: 2 }]);
+  expect(upgradeReview).toEqual({ findings: [] });
   const confirm = async (body: object) =>
     (
       await request(api.server)
@@ -400,6 +400,29 @@ decision := {"verdict": "deny"} if not input.requester in {"ada"}`;
   expect(await read()).toHaveProperty('upgradeReview');
   delete api.decisions[GOVERN];
   expect(await confirm({ version })).toBe(200);
+  expect(await read()).not.toHaveProperty('upgradeReview');
+});
+
+it("refuses to confirm a policy from before the upgrade that doesn't compile, and releases it with a save", async () => {
+  await api.knex('legacy_policy_scans').delete();
+  const policyOf = (verdict: string) =>
+    `package agent_workloads.gate\ndecision := {"verdict": ${verdict}}`;
+  const files = { [`${PLACE.pipeline}.rego`]: policyOf('nothing()') };
+  await api.store.changePolicies(PLACE.namespace, files, '');
+  const { version, upgradeReview } = await read();
+  expect(upgradeReview.findings).toEqual([
+    { line: 2, isError: true, message: expect.stringContaining('nothing') },
+  ]);
+  await request(api.server)
+    .post(`${PATH}/confirmations`)
+    .set('Authorization', ada)
+    .send({ version })
+    .expect(409);
+  await request(api.server)
+    .put(PATH)
+    .set('Authorization', ada)
+    .send({ text: policyOf('"allow"'), tests: '', version })
+    .expect(200);
   expect(await read()).not.toHaveProperty('upgradeReview');
 });
 

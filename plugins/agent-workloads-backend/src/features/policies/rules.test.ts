@@ -8,7 +8,7 @@ import { computeObjectionKey } from '../../core/domain/gate/objections';
 import { RegoEngine } from '../../core/policy/RegoEngine';
 import { RegoPolicyEvaluator } from '../../core/policy/RegoPolicyEvaluator';
 import { aPastGate, FRAME } from './__testUtils__/pastGates';
-import { EMPTY_POLICY, getRuleVersion } from './domain/editRules';
+import { EMPTY_POLICY } from './domain/editRules';
 import { aTemplate } from '../../testUtils';
 import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { sendRuleDigests } from './sendRuleDigests';
@@ -718,7 +718,7 @@ it('shows spot checks, tells the authors of a pause once, and resumes', async ()
   ]);
 });
 
-it('gives released rules no spot checks, and flags the suggested ones once', async () => {
+it('gives released rules no spot checks, and tells the authors of flagged ones once', async () => {
   const text = `${example(
     'policies/amount-limit.rego',
   )}\npass_alone["suggested"] := {"actions": []}\n`;
@@ -730,7 +730,10 @@ it('gives released rules no spot checks, and flags the suggested ones once', asy
     api.store.clusterUid,
     KEY,
     { at, author: ADA, revision: '', policy: text },
-    { 'small-amounts': origin, suggested: { ...origin, gates } },
+    {
+      'small-amounts': origin,
+      suggested: { ...origin, gates, isReviewed: false },
+    },
   );
   await save(`${text}pass_alone["written-today"] := {"actions": []}`);
   const list = async () =>
@@ -756,95 +759,15 @@ it('gives released rules no spot checks, and flags the suggested ones once', asy
   expect((await list())[1]).toEqual(['counts', false, false]);
 });
 
-describe('a rule from a version that missed rejections with other parameters', () => {
-  const at = '2026-11-01T00:00:00Z';
-  const gates = [{ workload: 'w', attempt: 1, nodeId: 'gate', at }];
-  const aRule = (name: string, condition: string) =>
-    `pass_alone["${name}"] := {"actions": [a.id | some a in input.actions; ${condition}]}\n`;
-  const [check, deploy] = ['check', 'deploy'].map(name =>
-    aRule(name, `a.parameters == {"command": "make ${name}"}`),
-  );
-  const listFlagged = async () =>
-    (await rules()).teamRules
-      .filter((rule: Record<string, unknown>) => rule.needsReview)
-      .map((rule: Record<string, unknown>) => rule.name);
-
-  beforeEach(async () => {
-    const past: Array<[number, boolean, Record<string, unknown>]> = [
-      [5, false, { command: 'make check' }],
-      [2, true, { command: 'make check', description: 'Once more' }],
-      [2, false, { command: 'make deploy' }],
-      [3, true, { command: 'make deploy', description: 'Ship it' }],
-      [1, false, { amount: 10, currency: 'EUR' }],
-      [3, true, { amount: 10, currency: 'EUR' }],
-      [1, false, { amount: 900, currency: 'EUR' }],
-      [5, true, { amount: 500, currency: 'EUR' }],
-    ];
-    for (const [row, [count, isRejected, parameters]] of past.entries())
-      for (let index = 0; index < count; index += 1) {
-        const actions = [{ id: 'a', kind: 'tool', title: 'Do it', parameters }];
-        const name = `gate-${row}-${index}`;
-        const gate = aPastGate({ name, at, by: ADA, actions, isRejected });
-        await api.gateEvaluations.add(api.store.clusterUid, KEY, gate);
-      }
-  });
-
-  it('is flagged once if it approves a command that people mostly rejected', async () => {
-    const small = aRule('small', 'a.amount.value <= 20');
-    const text = `${EMPTY_POLICY.text}\n${check}${deploy}${small}`;
-    await withKubectl(text);
-    const origin = {
-      people: [ADA],
-      since: at,
-      gates,
-      acceptedRate: 0,
-      isReviewed: true,
-    };
-    await api.policyChanges.add(
-      api.store.clusterUid,
-      KEY,
-      { at, author: ADA, revision: '', policy: text },
-      { check: origin, deploy: origin, small: origin },
-    );
-    await save(`${text}# An edit skips no check`);
-    const replays = jest.spyOn(api.gateEvaluations, 'listRecent');
-    await sendNotifications();
-    await sendNotifications();
-    expect(replays).toHaveBeenCalledTimes(1);
-    expect(api.notifications.send.mock.calls).toMatchObject([
-      [
-        {
-          payload: { description: expect.stringMatching(/^deploy.*rejected/) },
-        },
-      ],
-    ]);
-    expect(await listFlagged()).toEqual(['deploy']);
-    await call('post', '/rules/changes')
-      .send({ rule: 'deploy', change: 'keep' })
-      .expect(200);
-    expect(await listFlagged()).toEqual([]);
-  });
-
-  it('is flagged if its request waited during the upgrade', async () => {
-    for (const [name, text] of Object.entries({ check, deploy }))
-      await approveStoredRequest({
-        name,
-        text,
-        gates,
-        base: getRuleVersion('', name),
-      });
-    expect(await listFlagged()).toEqual(['deploy']);
-  });
-
-  it('is the only kind that is flagged', async () => {
-    await save(`${EMPTY_POLICY.text}\n${deploy}`);
-    const action = { workflowUid: 'gate-2-0', nodeId: 'gate', actionId: 'a' };
-    const { id } = (await call('post', '/rules/previews').send(action)).body;
-    await call('post', '/rules')
-      .send({ ...action, id })
-      .expect(200);
-    expect(await listFlagged()).toEqual([]);
-  });
+it('keeps a policy from before OPA held if only one of its rules changes', async () => {
+  await api.db('legacy_policy_scans').delete();
+  await withKubectl(EMPTY_POLICY.text);
+  await decided();
+  expect((await take()).status).toBe(200);
+  expect((await rules()).teamRules).toEqual([
+    expect.not.objectContaining({ needsReview: true }),
+  ]);
+  expect((await call('get', '/policy')).body).toHaveProperty('upgradeReview');
 });
 
 it('refuses an offer that a later rejection has outdated', async () => {
@@ -888,7 +811,7 @@ it('flags a rule for review if a released version stored its request', async () 
     { workload: 'w', attempt: 1, nodeId: 'gate', at: '2026-11-01T00:00:00Z' },
   ];
   const text = 'pass_alone["old"] := {"actions": []}';
-  await approveStoredRequest({ name: 'old', text, gates });
+  await approveStoredRequest({ name: 'old', text, gates, isReviewed: false });
   expect((await rules()).teamRules).toMatchObject([{ needsReview: true }]);
 });
 

@@ -35,7 +35,6 @@ import { describePolicyRules } from './domain/describePolicyRules';
 import { splitRulesByUsage } from './domain/ruleUsage';
 import { RULE_LIFETIME_DAYS } from './domain/generateTeamRule';
 import { buildEmptyGateInput, listPlatformRules } from './platformPolicy';
-import { checkSavedRules } from './checkSavedRules';
 import { reevaluateGates } from './reevaluateGates';
 import {
   toPipelineKey,
@@ -86,7 +85,6 @@ export async function getRules(
   const platformRules = platformPolicy?.rules ?? [];
   const viewer = person?.userEntityRef.toLowerCase();
   const id = { clusterUid: access.store.clusterUid, ...key };
-  if (policy) await checkSavedRules(context, id, signal).catch(addProblem);
   const teamRules =
     policy &&
     (await listTeamRules(context, ref, access, { policy, frame, viewer }).catch(

@@ -24,14 +24,12 @@ import {
   type PipelineKey,
 } from '../../core/policy/findPolicy';
 import { buildPolicyPageLink } from './buildPolicyPageLink';
-import { checkSavedRules } from './checkSavedRules';
 import { buildNotificationScope } from '../notifications';
 import type { PolicyServices } from './authorizePipelineRead';
 import { sendOnce } from './sendOnce';
 
 /** Two weeks, so that two digests announce a rule's expiry. */
 const EXPIRY_WARNING_DAYS = 14;
-const CHECK_TIMEOUT_MS = 60_000;
 
 /** The title continues “A rule in PIPELINE”. */
 type Notice = { title: string; description: string };
@@ -63,12 +61,8 @@ export async function sendRuleDigests(services: PolicyServices): Promise<void> {
     const keys = await policyChanges
       .listPipelinesWithRules(store.clusterUid)
       .catch(warn);
-    for (const key of keys ?? []) {
-      const id = { clusterUid: store.clusterUid, ...key };
-      const signal = AbortSignal.timeout(CHECK_TIMEOUT_MS);
-      await checkSavedRules(services, id, signal).catch(warn);
+    for (const key of keys ?? [])
       await sendFor(services, store, key).catch(warn);
-    }
   }
 }
 
@@ -98,9 +92,7 @@ async function sendFor(
   for (const [name, origin] of Object.entries(last.origins)) {
     // The occasion has to fit into the column for a week.
     const pause = paused.get(name)?.slice(-10);
-    // Whoever kept a rule for one cause must hear of the other.
-    const cause = origin.commandCheck === 'failed' ? 'command' : 'review';
-    const occasion = pause ?? (needsReview(origin) && cause);
+    const occasion = pause ?? (needsReview(origin) && 'review');
     if (!occasion || !origin.since) continue;
     const parsed = parseRegoRules(last.policy);
     const { title = name } = parsed.find(one => one.teamRule === name) ?? {};

@@ -5,16 +5,18 @@ import {
 import { getErrorMessage } from '../../core/domain/text';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
-import { getPolicyFileNames } from '../../core/policy/findPolicy';
+import {
+  getPolicyFileNames,
+  listPoliciesByPipeline,
+} from '../../core/policy/findPolicy';
 import { listMissingPipelines } from '../../core/policy/OrphanedPolicies';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
-import { checkPolicyDifferences } from './checkPolicyDifferences';
+import type { PolicyHolds } from '../../core/policy/PolicyHolds';
 
-/** Finds policies without a pipeline, which restrict nothing, and unreadable policies, which block every gate. */
+/** Finds policies without a pipeline, which restrict nothing, unreadable ones, which block every gate, and held ones. */
 export async function checkPipelinePolicies(
   store: ClusterStore,
   limit: number,
-  policyUpgrade: Pick<CoreServices['policyUpgrade'], 'listDifferences'>,
+  policyHolds: Pick<PolicyHolds, 'isHeld'>,
 ): Promise<SetupLine[]> {
   const environments = store.environments.list().slice(0, limit);
   const lines = environments.map(async ({ metadata }): Promise<SetupLine[]> => {
@@ -24,9 +26,15 @@ export async function checkPipelinePolicies(
       const policies = await store.readPolicies(namespace);
       // A pipeline that the backend can't read must not be reported as deleted.
       requireNamespace(store, namespace, 'read');
-      const files = listMissingPipelines(store, namespace, policies).map(
-        name => getPolicyFileNames(name).text,
-      );
+      const missing = listMissingPipelines(store, namespace, policies);
+      const files = missing.map(name => getPolicyFileNames(name).text);
+      const held: string[] = [];
+      for (const [pipeline, text] of listPoliciesByPipeline(policies.files))
+        if (
+          !missing.includes(pipeline) &&
+          (await policyHolds.isHeld(store, { namespace, pipeline }, text))
+        )
+          held.push(pipeline);
       return [
         ...Object.entries(policies.unreadable).map(([name, problem]) => ({
           what: readable,
@@ -44,12 +52,12 @@ export async function checkPipelinePolicies(
                 )} is gone, so this policy limits nothing. Move it on the new pipeline's Policy page, or delete it from the ConfigMap ${POLICIES_CONFIGMAP}`,
               },
             ]),
-        ...(await checkPolicyDifferences(
-          policyUpgrade,
-          store,
-          namespace,
-          policies.files,
-        )),
+        ...held.map(pipeline => ({
+          what: `The policy of ${pipeline} in ${namespace} can auto-approve`,
+          healthy: false,
+          reason:
+            "It predates the OPA engine, which may allow what it used to deny. Its owner must check it on the pipeline's Policy tab, then save or confirm it",
+        })),
       ];
     } catch (error) {
       return [

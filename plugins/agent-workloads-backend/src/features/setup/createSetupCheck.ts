@@ -13,6 +13,7 @@ import { getErrorMessage } from '../../core/domain/text';
 import type { ClusterObjects } from '../../core/kube/ClusterObjects';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { KINDS } from '../../core/kube/kinds';
+import { RegoPolicyEvaluator } from '../../core/policy/RegoPolicyEvaluator';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 import type { Cluster } from '../../core/wiring/edges';
 import {
@@ -44,7 +45,6 @@ import { checkRecoveryFlags } from './checkRecoveryFlags';
 import { checkRetiredKeys } from './checkRetiredKeys';
 import { checkCluster } from './checkCluster';
 import { checkPipelinePolicies } from './checkPipelinePolicies';
-import { checkPlatformDifferences } from './checkPolicyDifferences';
 import {
   checkApprovalFloor,
   checkOAuthClaim,
@@ -181,9 +181,9 @@ async function checkGates(
   const { policyHealth, members, settings } = services;
   const policy = await policyHealth.read();
   // The line about the engine reports a file that can't be read.
-  const reason = await services.policyUpgrade
-    .describePlatformProblem()
-    .catch(() => undefined);
+  const reason =
+    services.policy instanceof RegoPolicyEvaluator &&
+    (await services.policy.describeHold().catch(() => undefined));
   const approvers = [...settings.defaultApprovers];
   const what = `The default approvers can approve: ${approvers.join(', ')}`;
   const advice = 'Correct agentWorkloads.defaults.approvers or the catalog';
@@ -213,7 +213,6 @@ async function checkGates(
           },
         ]
       : []),
-    ...(await checkPlatformDifferences(services.policyUpgrade)),
     approvers.length === 0 ? noApprovers : (finding ?? { what, healthy: true }),
     ...checkApprovalFloor(settings.approvalFloor),
     ...checkOAuthClaim(services.approvalsConfig),
@@ -269,7 +268,7 @@ async function checkConnection(
       ...(await checkPipelinePolicies(
         store,
         MAX_ENVIRONMENTS,
-        services.policyUpgrade,
+        services.policyHolds,
       )),
     ];
   } catch (error) {

@@ -112,28 +112,6 @@ export function limitReasons(
   return [...kept, { code: MORE_REASONS_CODE, message }];
 }
 
-/** True if a report stops less than another one did, for the run or for an action. */
-export function isMoreLenient(
-  report: Pick<VerdictReport, 'verdict' | 'actionVerdicts'>,
-  other: Pick<VerdictReport, 'verdict' | 'actionVerdicts'>,
-  { onlyDenials = false }: { onlyDenials?: boolean } = {},
-): boolean {
-  const isLost = (now?: Verdict, before?: Verdict) =>
-    now !== undefined &&
-    before !== undefined &&
-    isStricter(before, now) &&
-    (before === 'deny' || !onlyDenials);
-  return (
-    isLost(report.verdict, other.verdict) ||
-    [...(other.actionVerdicts ?? '')].some((_, index) =>
-      isLost(
-        getActionVerdict(report.actionVerdicts, index),
-        getActionVerdict(other.actionVerdicts, index),
-      ),
-    )
-  );
-}
-
 /** The reasons of a verdict on a run and on its actions, one for each code. */
 export function listVerdictReasons({
   reasons,

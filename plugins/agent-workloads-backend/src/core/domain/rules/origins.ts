@@ -22,10 +22,9 @@ export function findRuleOrigin(
   return origin?.since === undefined ? undefined : origin;
 }
 
-/** True for a rule that may be too wide: its suggestion went by the words of titles, or it approves a rejected command. */
+/** True for a rule that may be too wide, because a release made it that could miss rejections. */
 export function needsReview(origin: RuleOrigin | undefined): boolean {
-  const { gates = [], commandCheck, isReviewed } = origin ?? {};
-  return (gates.length > 0 || commandCheck === 'failed') && !isReviewed;
+  return origin?.isReviewed === false;
 }
 
 /** A change of the text of a policy. */
@@ -40,12 +39,9 @@ export interface PolicyEdit {
   /** Set if the backend changed only this rule. Otherwise, any line of the text can affect every rule. */
   changedRule?: { name: string } & Pick<
     RuleOrigin,
-    'gates' | 'acceptedRate' | 'isReviewed' | 'commandCheck'
+    'gates' | 'acceptedRate' | 'isReviewed'
   >;
 }
-
-/** Only the rules of earlier versions are checked for rejected commands. */
-const NEW_RULE = { commandCheck: 'passed' } as const;
 
 /** The authors of each rule after a change. */
 export function updateRuleOrigins(
@@ -71,15 +67,12 @@ export function updateRuleOrigins(
       : before !== after || !known;
     const rule = rules.find(candidate => candidate.name === name);
     // A rule from the form is still one when somebody loads its text again.
-    if (!rule && !gates) return { ...NEW_RULE, people };
+    if (!rule && !gates) return { people };
     if (!rule || !isTouched)
       return (rule && known) ?? { ...previous, people, since: undefined };
     const all = [...people, ...(known ? [] : renamed), ...edit.people];
     const earlier = previous ?? findUnderOldName(name);
-    const { commandCheck } =
-      (changedRule?.gates ? changedRule : earlier) ?? NEW_RULE;
     return {
-      commandCheck,
       people: [...new Set(all.map(ref => ref.toLowerCase()))],
       since: at,
       gates: changedRule?.gates ?? gates,

@@ -40,10 +40,8 @@ export interface RuleOrigin {
   acceptedRate?: number;
   /** True if it has spot checks only as long as its text asks for them. */
   isCheckedOnRequest?: boolean;
-  /** True once somebody has kept or renewed it. */
+  /** False if it needs a review. A migration sets that, until somebody keeps or renews the rule. */
   isReviewed?: boolean;
-  /** `failed` if it approves a command that people mostly rejected. Undefined until a rule from an earlier version is checked. */
-  commandCheck?: 'passed' | 'failed';
 }
 
 /** An action that only a team rule allows. */

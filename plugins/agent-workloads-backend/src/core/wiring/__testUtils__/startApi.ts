@@ -269,10 +269,9 @@ export async function startApi(
     async stop() {
       undos.forEach(undo => undo());
       await backend.stop();
-      await Promise.all([
-        services.policyUpgrade.stop(),
-        ...services.clusterClients.map(one => one.pipelinePolicies.stop()),
-      ]);
+      await Promise.all(
+        services.clusterClients.map(one => one.pipelinePolicies.stop()),
+      );
     },
     services,
     ports,

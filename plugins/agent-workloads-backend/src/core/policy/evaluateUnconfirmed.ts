@@ -1,13 +1,13 @@
 import type { PolicyVerdict } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import {
   withholdApprovals,
-  type UpgradeFinding,
-} from '../../domain/gate/unconfirmedPolicy';
-import { PolicyInterruptedError } from '../PolicyWorker';
+  type UnconfirmedPolicy,
+} from '../domain/gate/unconfirmedPolicy';
+import { PolicyInterruptedError } from './PolicyWorker';
 
-/** The verdict of a policy that has findings. It approves nothing, and people can decide even if the policy fails. */
+/** The verdict of a held policy. It approves nothing, and people can decide even if the policy fails. */
 export async function evaluateUnconfirmed(
-  policy: { file: string; findings: readonly UpgradeFinding[] },
+  policy: UnconfirmedPolicy,
   signal: AbortSignal,
   evaluate: () => Promise<PolicyVerdict>,
 ): Promise<PolicyVerdict> {
