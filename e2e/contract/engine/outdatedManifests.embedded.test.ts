@@ -57,14 +57,15 @@ beforeAll(async () => {
     },
   });
   await create('argoproj.io', 'workflowtemplates', gatePipeline());
-  const { templates } = target.connection.store;
-  await expect.poll(() => templates.list(), WAIT).toHaveLength(1);
 }, 120_000);
 
 afterAll(() => target?.stop());
 
 it('only stops runs while a CRD is outdated, and goes on once it is applied', async () => {
-  const { api } = target;
+  const { api, connection } = target;
+  await expect
+    .poll(() => connection.store.templates.list(), WAIT)
+    .toHaveLength(1);
   for (const name of ['stopped', 'voted']) {
     await launch(name);
     await untilPhase(name, 'Suspended');

@@ -3,7 +3,6 @@ import type {
   ApiServerFetch,
   SetupProblem,
 } from '../../core/kube/ApiServerFetch';
-import { APPLY_COMMAND } from '../../core/kube/manifests/ManifestCheck';
 import {
   findMissingPermissions,
   formatPermission,
@@ -120,7 +119,7 @@ export async function checkConnectedRbac(
     {
       what: `${user} ${lacks}. Install the ClusterRole ${role}, and bind it in the namespace`,
       cure: [
-        APPLY_COMMAND,
+        'kubectl apply --server-side -k install',
         `kubectl -n ${namespace} create rolebinding ${role} --clusterrole=${role} ${formatSubjectFlag(
           user,
         )}`,

@@ -58,6 +58,16 @@ function aSetup(namespaces = ['demo'], objects?: InMemoryObjects) {
   return { setup, store, ask: apiFetch, list, expand };
 }
 
+it('says why only stops work in a cluster', async () => {
+  const { setup, store } = aSetup();
+  store.manifestProblem = 'The CRDs are older than the backend';
+  expect((await setup(ALL)).sections[1]?.lines).toContainEqual({
+    what: 'This backend can manage runs in the cluster',
+    healthy: false,
+    reason: store.manifestProblem,
+  });
+});
+
 it('names what does not work', async () => {
   const { setup, list } = aSetup();
   list.mockRejectedValue(new ServiceUnavailableError('S3 does not answer'));

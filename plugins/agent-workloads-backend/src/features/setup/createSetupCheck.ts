@@ -230,6 +230,7 @@ async function checkConnection(
     return [{ what, healthy: false, reason: store.problem }];
   try {
     const { watchesAll, connections } = store;
+    const writeProblem = store.writeProblem ?? store.manifestProblem;
     const staying = store.namespaces.filter(name => !store.isTerminating(name));
     const namespaces = staying.filter(name => !connections.has(name));
     const { problems, user = 'The backend' } = await checkCluster({
@@ -251,8 +252,8 @@ async function checkConnection(
       ),
       {
         what: 'This backend can manage runs in the cluster',
-        healthy: !store.writeProblem,
-        ...(store.writeProblem && { reason: store.writeProblem }),
+        healthy: !writeProblem,
+        ...(writeProblem && { reason: writeProblem }),
       },
       ...checkWatches(store),
       ...(await checkRetiredKeys(services, store)),

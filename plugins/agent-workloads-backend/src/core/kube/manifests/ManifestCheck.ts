@@ -22,7 +22,7 @@ interface Scope {
   onRecovered(): void;
 }
 
-export const APPLY_COMMAND = 'kubectl apply --server-side -k install';
+const APPLY_COMMAND = 'kubectl apply --server-side -k install';
 const RETRY_MS = 10_000;
 const RECHECK_MS = 60_000;
 /** Leases hold the leader and the emergency stops. */
