@@ -59,6 +59,8 @@ export class RegoPolicyEvaluator implements PolicyEngine {
   async start(holds: PolicyHolds): Promise<void> {
     if (this.#file !== SHIPPED_POLICY) this.#holds = holds;
     await this.compile();
+    // Stores a confirmation, which the config needs for only one start. If that fails, the next gate tries again.
+    await this.describeHold().catch(() => {});
   }
 
   /**
