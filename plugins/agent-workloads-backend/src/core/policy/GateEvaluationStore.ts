@@ -60,6 +60,14 @@ export interface GateEvaluation {
   objected?: string[];
 }
 
+/**
+ * Reads the column `record`. That of an open gate has only `input` and `isolated`. It fills in nothing: a field that an
+ * old row lacks is unknown, and a gate's seal covers the digest of `input`.
+ */
+export function parseGateEvaluation(record: string): GateEvaluation {
+  return JSON.parse(record);
+}
+
 export function toGateLink({
   input,
   workloadUid,
@@ -140,8 +148,8 @@ export const NEWEST_FIRST = ['at', 'workflow_uid', 'node_id'].map(column => ({
 export const AFTER_CURSOR_SQL = '(at, workflow_uid, node_id) < (?, ?, ?)';
 
 /**
- * The row of an open gate has only the policy's input. An older backend version may share the database,
- * and treats every row of a cluster as an ended gate. So these rows use a separate cluster key.
+ * The row of an open gate has only the policy's input. Queries for ended gates take every row of a cluster, also those
+ * of the previous release during a rolling update. So these rows use a separate cluster key.
  */
 const toOpenGateClusterKey = (clusterUid: string) => `open ${clusterUid}`;
 
@@ -211,7 +219,7 @@ export class GateEvaluationStore {
     const row = await this.#db<GateEvaluationRow>('gate_cases')
       .where({ workflow_uid: gate.workflowUid, node_id: gate.nodeId })
       .first('record');
-    return row && JSON.parse(row.record);
+    return row && parseGateEvaluation(row.record);
   }
 
   /** The latest gates of a pipeline that opened since a time, and that let their runs go on, or are still open. */
@@ -252,7 +260,8 @@ export class GateEvaluationStore {
       .slice(0, MAX_LATER_GATES)
       .filter(
         ({ record }) =>
-          !record || JSON.parse(record).workloadUid !== exceptWorkloadUid,
+          !record ||
+          parseGateEvaluation(record).workloadUid !== exceptWorkloadUid,
       );
     return {
       gates: others.map(row => ({
@@ -337,7 +346,7 @@ export class GateEvaluationStore {
     const [row] = rows;
     if (!row || String(row.outcome) === 'Open') return { record: row?.record };
     const { record } = row;
-    const earlier: GateEvaluation = JSON.parse(record);
+    const earlier = parseGateEvaluation(record);
     const isSameTry =
       earlier.openedAt === openedAt &&
       earlier.workloadUid === (workloadUid ?? earlier.workloadUid) &&
@@ -361,7 +370,7 @@ export class GateEvaluationStore {
       .where({ workflow_uid: gate.workflowUid, node_id: gate.nodeId })
       .where({ cluster_uid: clusterUid, namespace, pipeline })
       .first('record');
-    return row && JSON.parse(row.record);
+    return row && parseGateEvaluation(row.record);
   }
 
   /** Records that an approval was given on the gate's page in the UI. */
@@ -451,7 +460,7 @@ export class GateEvaluationStore {
       const rows: GateEvaluationRow[] = await page;
       // A later pipeline can have the same name, and its draft policies can print their input.
       const evaluations = rows
-        .map(({ record }): GateEvaluation => JSON.parse(record))
+        .map(({ record }) => parseGateEvaluation(record))
         .filter(({ isConnected }) => !isConnected);
       if (evaluations.length > 0) yield evaluations;
       if (rows.length < PAGE_SIZE) return;
@@ -467,7 +476,7 @@ export class GateEvaluationStore {
       .orderBy('at', 'desc')
       .limit(limit)
       .pluck('record');
-    return records.map(record => JSON.parse(record));
+    return records.map(parseGateEvaluation);
   }
 
   async prune(before: Date): Promise<void> {

@@ -11,6 +11,7 @@ import {
 import {
   AFTER_CURSOR_SQL,
   NEWEST_FIRST,
+  parseGateEvaluation,
   type GateEvaluation,
   type GateEvaluationRow,
 } from '../../policy/GateEvaluationStore';
@@ -87,7 +88,7 @@ export async function listDecidedGates(
   let last = decodeGateCursor(cursor);
   for (let read = 0; read < MAX_SCANNED_ROWS; read += PAGE_SIZE) {
     const rows = (await listRowsAfter(readable, last, scope)).map(row => {
-      const gate: GateEvaluation = JSON.parse(row.record);
+      const gate = parseGateEvaluation(row.record);
       const cluster = names.get(row.cluster_uid);
       return {
         position: { ...gate, nodeId: row.node_id },
