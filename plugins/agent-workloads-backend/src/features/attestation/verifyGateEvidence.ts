@@ -3,15 +3,17 @@ import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workl
 import type { AttemptSnapshot } from '../../core/api/read/AttemptReader';
 import type { Proposal } from '../../core/domain/contract/proposal';
 import {
-  applyDigestVersion,
   buildEvidence,
   computeEvidenceDigest,
-  DIGEST_VERSIONS,
   type Evidence,
   listUpstreamNodes,
 } from '../../core/domain/gate/evidence';
 import { REQUEST_LOST_MESSAGE } from '../../core/domain/gate/restore/lostActions';
 import { hasTruncatedOutput } from '../../core/domain/run/buildStepGraph';
+import {
+  applyDigestVersion,
+  DIGEST_VERSIONS,
+} from '../../core/domain/run/digestVersions';
 import type { RunFiles } from '../../core/storage/runFiles/RunFiles';
 
 export interface VerifiedGateEvidence {

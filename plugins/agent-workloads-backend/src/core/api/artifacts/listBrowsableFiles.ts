@@ -1,5 +1,6 @@
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import { DIGEST_VERSION, type StoredFile } from '../../domain/gate/evidence';
+import type { StoredFile } from '../../domain/gate/evidence';
+import { DIGEST_VERSION } from '../../domain/run/digestVersions';
 import { readStepFiles } from '../../storage/runFiles/readStepFiles';
 import type { AttemptSnapshot } from '../read/AttemptReader';
 import { guessContentType } from './contentTypes';

@@ -2,28 +2,28 @@ import type { Proposal, ProposalReading } from '../contract/proposal';
 import { computeDigest } from '../digest';
 import type { ActionDescriptors } from '../actions/actionDescriptors';
 import type { RequestContent } from '../contract/requestContent';
-import type { ArgoNode } from '../argo/types';
 import {
   hasRole,
   type RunArtifact,
   type UnreadArtifact,
 } from '../run/RunArtifact';
 import { collectOutputs } from '../run/readWorkflow';
-import { type Run } from '../run/Run';
+import { getLegacyOutputs } from '../run/digestVersions';
+import type { Run } from '../run/Run';
 import { isLogArtifact } from '../run/stepLog';
 import { walkUpstream } from '../argo/nodes/upstreamNodes';
 import {
   listGroupsAround,
   listStepsBefore,
-  omitSurroundings,
   type RunTrace,
   type TracedStep,
 } from '../run/runTrace';
 import { truncate } from '../text';
 import { PROPOSAL_ARTIFACT } from '../contract/runFiles';
-import { type RunKind } from '../run/runKind';
+import type { RunKind } from '../run/runKind';
 import { toDictionary } from '../toDictionary';
 import { isStartGate } from '../run/start/startGateId';
+import type { EvidenceSource } from '../run/EvidenceSource';
 
 /** Changing it needs a new digest version. */
 const MAX_QUOTED_LENGTH = 4096;
@@ -43,36 +43,6 @@ export interface StoredFile extends RunArtifact {
 
 /** The fields of a file that a gate's digest covers. They change with the content. */
 type EvidenceFile = Pick<StoredFile, 'file' | 'bytes' | 'sha256' | 'version'>;
-
-/**
- * Version of the rules for what a gate's digests cover. A gate keeps the rules with which it opened, because different
- * rules would look like changed evidence. The first version left out artifacts whose keys have spaces or letters beyond
- * ASCII. The second one treated every `…-logs` artifact as a log, and every `manifest` artifact as a file list. The
- * third one mixed up the outputs of steps with the same name, and left out parameters, inputs and results. The fourth
- * one left out the inputs of the groups around a gate, and the steps before an exit handler.
- */
-export type DigestVersion = 1 | 2 | 3 | 4 | 5;
-export const DIGEST_VERSION = 5;
-/** A gate does not store its version, because a cluster with older CRDs would drop the field. */
-export const DIGEST_VERSIONS: readonly DigestVersion[] = [
-  DIGEST_VERSION,
-  4,
-  3,
-  2,
-  1,
-];
-
-/** What the evidence of a gate depends on. The archive has it too. */
-export interface EvidenceSource extends Pick<
-  Run,
-  'uid' | 'kind' | 'attempt' | 'outputs' | 'artifacts' | 'pipelineDigest'
-> {
-  nodes: Readonly<Record<string, Pick<ArgoNode, 'id' | 'children'>>>;
-  graph: ReadonlyArray<Pick<Run['graph'][number], 'id' | 'displayName'>>;
-  gates: ReadonlyArray<Pick<ArgoNode, 'id'>>;
-  /** Absent in older records, and under older rules. */
-  trace?: RunTrace;
-}
 
 /**
  * What approvers and the policy see at a gate: the outputs and files of the steps before it, the proposal, and the
@@ -183,27 +153,6 @@ export function listUpstreamArtifacts(
     .sort((a, b) => (a.key < b.key ? -1 : 1));
 }
 
-/** The run as gates with this version of the rules see it. */
-export function applyDigestVersion(
-  run: EvidenceSource,
-  version: DigestVersion,
-): EvidenceSource {
-  if (version === 5) return run;
-  if (version === 4)
-    return { ...run, trace: run.trace && omitSurroundings(run.trace) };
-  const older = {
-    ...run,
-    graph: run.trace?.steps ?? run.graph,
-    trace: undefined,
-  };
-  if (version === 3) return older;
-  const artifacts = run.artifacts.filter(
-    ({ artifact, key }) =>
-      !artifact.endsWith('-logs') && (version === 2 || /^[!-~]*$/.test(key)),
-  );
-  return { ...older, artifacts };
-}
-
 /** The steps before a gate, one for each display name. */
 export function listNamedSteps(trace: RunTrace, nodeId: string): TracedStep[] {
   const byName = new Map<string, TracedStep>();
@@ -265,16 +214,6 @@ function describeValues(
       .map(unread => `${unread.nodeId}/${unread.artifact}`)
       .sort(),
   };
-}
-
-function getLegacyOutputs(run: EvidenceSource, nodeId: string): Run['outputs'] {
-  const before = listUpstreamNodes(run, nodeId);
-  const steps = new Set(
-    run.graph.filter(view => before.has(view.id)).map(view => view.displayName),
-  );
-  return toDictionary(
-    Object.entries(run.outputs).filter(([step]) => steps.has(step)),
-  );
 }
 
 /** The templates of the steps that ran before a gate. */

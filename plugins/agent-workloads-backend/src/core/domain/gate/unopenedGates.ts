@@ -1,11 +1,8 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Run } from '../run/Run';
 import { withoutTries } from '../argo/nodes/tries';
-import {
-  listUpstreamNodes,
-  listGateProposals,
-  type EvidenceSource,
-} from './evidence';
+import { listUpstreamNodes, listGateProposals } from './evidence';
+import type { EvidenceSource } from '../run/EvidenceSource';
 import { toDictionary } from '../toDictionary';
 
 type GraphSource = Omit<EvidenceSource, 'graph'> & {

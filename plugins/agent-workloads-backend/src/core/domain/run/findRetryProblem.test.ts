@@ -10,7 +10,8 @@ import type {
 import { findRetryProblem } from './findRetryProblem';
 import { readWorkflow } from './readWorkflow';
 import { RUN_KINDS } from './runKind';
-import { listStepsBefore, omitSurroundings, type RunTrace } from './runTrace';
+import { omitSurroundings } from './digestVersions';
+import { listStepsBefore, type RunTrace } from './runTrace';
 
 const ON_ERROR = { retryStrategy: { limit: '2', retryPolicy: 'OnError' } };
 const OPT_OUT = { retryStrategy: { limit: '0' } };

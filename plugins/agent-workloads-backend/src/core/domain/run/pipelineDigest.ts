@@ -4,6 +4,7 @@ import { computeDigest } from '../digest';
 import { isRecord } from '../isRecord';
 import { omitStepTitle } from '../pipeline/stepTitle';
 import { readCopyDigests } from './calls/templateCopies';
+import { addLegacyClaimTimestamps } from './digestVersions';
 import type { RunKind } from './runKind';
 import { isAwaitingStart } from './start/suspension';
 import { isStartGate } from './start/startGateId';
@@ -40,7 +41,7 @@ export function hasSameSteps(
   if (isStartGate(gate.nodeId ?? '') && !isAwaitingStart(workflow)) return true;
   if (gate.pipelineDigest === computePipelineDigest(workflow, kind))
     return true;
-  // Gates of older versions counted each `null`. Argo 4.0 wrote one into each claim, and Argo 4.1 does not.
+  // The digests of older gates counted each `null`.
   const steps = getDigestInput(workflow);
   return [steps, addLegacyClaimTimestamps(withoutNulls(steps))].some(
     variant => computeDigest(variant) === gate.pipelineDigest,
@@ -106,29 +107,4 @@ function withoutNulls(object: unknown): unknown {
         name !== 'metadata' || Object.keys(Object(field)).length,
     ),
   );
-}
-
-/** Adds `creationTimestamp: null` to each claim, as Argo 4.0 did. */
-function addLegacyClaimTimestamps(object: unknown): unknown {
-  if (Array.isArray(object)) return object.map(addLegacyClaimTimestamps);
-  if (!isRecord(object)) return object;
-  return Object.fromEntries(
-    Object.entries(object).map(([name, field]) => {
-      const claims = addLegacyClaimTimestamps(field);
-      if (name === 'volumeClaimTemplates' && Array.isArray(claims))
-        return [name, claims.map(addNullCreationTimestamp)];
-      return [
-        name,
-        name === 'volumeClaimTemplate'
-          ? addNullCreationTimestamp(claims)
-          : claims,
-      ];
-    }),
-  );
-}
-
-function addNullCreationTimestamp(claim: unknown): unknown {
-  if (!isRecord(claim)) return claim;
-  const metadata = { ...Object(claim.metadata), creationTimestamp: null };
-  return { ...claim, metadata };
 }

@@ -1,12 +1,9 @@
 import { aWorkflow } from '../../../testUtils';
 import { aConnectedNamespace } from '../../../testUtils/aConnectedNamespace';
-import {
-  applyDigestVersion,
-  buildEvidence,
-  computeEvidenceDigest,
-} from '../gate/evidence';
+import { buildEvidence, computeEvidenceDigest } from '../gate/evidence';
 import type { ArgoNode, ArgoTask, ArgoTemplate } from '../argo/types';
 import { formatNodeTitle } from '../argo/nodes/formatNodeTitle';
+import { applyDigestVersion } from './digestVersions';
 import { readWorkflow } from './readWorkflow';
 import { type Run } from './Run';
 import { RUN_KINDS } from './runKind';

@@ -140,21 +140,6 @@ export function traceRun(run: {
   };
 }
 
-/** The trace without the inputs of groups, and with only Argo's own edges. */
-export function omitSurroundings({
-  groups: _groups,
-  exitEdges = {},
-  ...trace
-}: RunTrace): RunTrace {
-  const nodes = toDictionary(Object.entries(trace.nodes));
-  for (const [id, handlers] of Object.entries(exitEdges))
-    nodes[id] = {
-      id,
-      children: nodes[id]?.children?.filter(child => !handlers.includes(child)),
-    };
-  return { ...trace, nodes };
-}
-
 /** The groups around a gate that have inputs, innermost first. */
 export function listGroupsAround(
   { steps, groups }: RunTrace,

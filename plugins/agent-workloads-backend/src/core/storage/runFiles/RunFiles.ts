@@ -20,18 +20,20 @@ import {
 import { computeDigest } from '../../domain/digest';
 import { buildDossier, type Dossier } from '../../domain/gate/dossier';
 import {
-  applyDigestVersion,
   buildEvidence,
   computeEvidenceDigest,
-  DIGEST_VERSION,
-  DIGEST_VERSIONS,
   listGateProposals,
   listUpstreamArtifacts,
-  type DigestVersion,
   type Evidence,
-  type EvidenceSource,
   type StoredFile,
 } from '../../domain/gate/evidence';
+import {
+  applyDigestVersion,
+  DIGEST_VERSION,
+  type DigestVersion,
+  listDigestVersions,
+} from '../../domain/run/digestVersions';
+import type { EvidenceSource } from '../../domain/run/EvidenceSource';
 import { EVIDENCE_ARTIFACT } from '../../domain/contract/runFiles';
 import { mergeSharedActionRecords } from '../../domain/gate/sharedActions';
 import {
@@ -356,11 +358,7 @@ export class RunFiles {
     hasProposal: boolean;
   }> {
     let hasProposal = false;
-    // No older version opened gates in a connected namespace.
-    const versions = DIGEST_VERSIONS.filter(
-      version => version >= 4 || !this.run.kind.usesConnection,
-    );
-    for (const version of versions) {
+    for (const version of listDigestVersions(this.run.kind)) {
       const verified = await this.readEvidence(gate, version);
       hasProposal ||= verified.evidence.proposal !== undefined;
       if (computeEvidenceDigest(verified.evidence) === gate.evidenceDigest)

@@ -1,10 +1,8 @@
 import { createHash } from 'node:crypto';
 import { MAX_BOUND_FILE_BYTES } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Proposal } from '../../domain/contract/proposal';
-import {
-  listGateProposals,
-  type EvidenceSource,
-} from '../../domain/gate/evidence';
+import { listGateProposals } from '../../domain/gate/evidence';
+import type { EvidenceSource } from '../../domain/run/EvidenceSource';
 import { EVIDENCE_ARTIFACT } from '../../domain/contract/runFiles';
 import { hasErrorName } from '../../runtime/hasErrorName';
 import { mapLimited } from './mapLimited';

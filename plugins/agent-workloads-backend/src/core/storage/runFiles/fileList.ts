@@ -26,22 +26,3 @@ const listSchema = z.object({
 export function parseFileList(text: string): ManifestEntry[] | undefined {
   return listSchema.safeParse(parseJson(text)).data?.artifacts;
 }
-
-/**
- * Parses the text as older backend versions did, to verify the digests of their gates: anything that looks like an
- * entry counts, and any other text is an empty list.
- */
-export function parseLegacyFileList(text: string): ManifestEntry[] {
-  const entries: unknown = Object(parseJson(text)).artifacts;
-  return Array.isArray(entries) ? entries.filter(isEntry) : [];
-}
-
-function isEntry(value: unknown): value is ManifestEntry {
-  const entry: Record<string, unknown> = Object(value);
-  return (
-    typeof entry.artifact === 'string' &&
-    typeof entry.bytes === 'number' &&
-    typeof entry.sha256 === 'string' &&
-    (entry.file === undefined || typeof entry.file === 'string')
-  );
-}

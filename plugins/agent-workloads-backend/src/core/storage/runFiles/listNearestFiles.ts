@@ -2,9 +2,9 @@ import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-work
 import {
   listUpstreamArtifacts,
   listUpstreamNodes,
-  type EvidenceSource,
   type StoredFile,
 } from '../../domain/gate/evidence';
+import type { EvidenceSource } from '../../domain/run/EvidenceSource';
 import { listFiles } from './listFiles';
 import { mapLimited } from './mapLimited';
 

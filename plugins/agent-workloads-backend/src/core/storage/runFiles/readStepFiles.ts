@@ -1,12 +1,13 @@
 import type { ManifestEntry } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
-import type { DigestVersion, StoredFile } from '../../domain/gate/evidence';
-import { hasRole, type RunArtifact } from '../../domain/run/RunArtifact';
+import type { StoredFile } from '../../domain/gate/evidence';
 import {
-  FILE_LIST_ARTIFACT,
-  parseFileList,
+  type DigestVersion,
+  hasLegacyFileLists,
   parseLegacyFileList,
-} from './fileList';
+} from '../../domain/run/digestVersions';
+import { hasRole, type RunArtifact } from '../../domain/run/RunArtifact';
+import { FILE_LIST_ARTIFACT, parseFileList } from './fileList';
 import { listFiles } from './listFiles';
 import { mapLimited } from './mapLimited';
 import { readFile } from './readFile';
@@ -34,7 +35,8 @@ export async function readStepFiles(
   },
 ): Promise<StoredFile[]> {
   const { bucket, artifacts, limit, version, signal, timeoutMs } = options;
-  const parse = version >= 3 ? parseFileList : parseLegacyFileList;
+  const isLegacy = hasLegacyFileLists(version);
+  const parse = isLegacy ? parseLegacyFileList : parseFileList;
   const lists = artifacts.filter(artifact =>
     hasRole(artifact, FILE_LIST_ARTIFACT),
   );
@@ -59,9 +61,8 @@ export async function readStepFiles(
   const isDescribed = ({ nodeId, artifact }: RunArtifact) => {
     const list = entries.get(nodeId);
     if (!list) return false;
-    // Older gates know only what the lists describe.
     return (
-      version < 3 ||
+      isLegacy ||
       artifact === FILE_LIST_ARTIFACT ||
       list.some(entry => entry.artifact === artifact)
     );
