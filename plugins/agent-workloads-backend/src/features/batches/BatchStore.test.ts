@@ -1,5 +1,7 @@
+import { resolvePackagePath } from '@backstage/backend-plugin-api';
 import { TestDatabases } from '@backstage/backend-test-utils';
 import { migrate } from '../../core/storage/history/migrate';
+import { listBatchAuthors } from './authors';
 import { BatchStore, type BatchRecord } from './BatchStore';
 
 jest.setTimeout(60_000);
@@ -52,5 +54,39 @@ it.each(databases.eachSupportedId())(
 
     await store.prune(new Date('2027-01-01'), async ({ id }) => id === 'b');
     expect(await db('batches').pluck('id')).toEqual(['b']);
+  },
+);
+
+it.each(databases.eachSupportedId())(
+  'gives an old copy its earlier authors and related batches on %p',
+  async databaseId => {
+    const db = await databases.init(databaseId);
+    await migrate(db);
+    const store = new BatchStore(db);
+    const first = await store.add(aBatch('a'));
+    const addOldCopy = (id: string, by: string, ancestors: string[]) => {
+      const copy = { ...aBatch(id, by), firstBatch: 'a', ancestors };
+      return store.add(copy);
+    };
+    await addOldCopy('b', 'user:default/grace', ['a']);
+    await addOldCopy('c', 'user:default/lin', ['a', 'b']);
+    await db('batches').update({ first_batch: null });
+    await db.migrate.down({
+      directory: resolvePackagePath(
+        '@agent-workloads/backstage-plugin-agent-workloads-backend',
+        'migrations',
+      ),
+      name: '20270145_batch_authors.js',
+    });
+    await migrate(db);
+
+    const authors: string[][] = [];
+    for await (const batch of store.listRelated(first))
+      authors.push(listBatchAuthors(batch).sort());
+    expect(authors).toEqual([
+      ['user:default/ada', 'user:default/grace', 'user:default/lin'],
+      ['user:default/ada', 'user:default/grace'],
+      ['user:default/ada'],
+    ]);
   },
 );

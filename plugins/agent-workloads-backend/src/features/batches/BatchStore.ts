@@ -39,9 +39,7 @@ export interface BatchRecord {
   createdAt: string;
   /** Of a copy: the batch that it goes back to. */
   firstBatch?: string;
-  /** Of a copy: the last batches that led to it. */
-  ancestors?: string[];
-  /** Of a copy: who created the batches that led to it. Copies from 0.3.0 and earlier lack it. */
+  /** Of a copy: who created the batches that led to it. */
   earlierAuthors?: string[];
   launch: LaunchRequest;
   /** The pipeline's at the batch's creation, because targets start over days. Batches from 0.4.0 and earlier lack them. */
@@ -63,8 +61,8 @@ interface Row extends Record<(typeof SCOPE_COLUMNS)[number], string> {
   record: string;
 }
 
-/** How many related workloads and batches are remembered. */
-export const MAX_RELATED = 20;
+/** How many related workloads are remembered. */
+const MAX_RELATED = 20;
 
 const PAGE_SIZE = 20;
 const NEWEST_FIRST = { column: 'created', descending: true } as const;
@@ -97,15 +95,11 @@ export class BatchStore {
   async *listRelated({
     id,
     firstBatch = id,
-    ancestors = [],
   }: BatchRecord): AsyncGenerator<BatchRecord> {
     let last: Row | undefined;
     do {
-      // A replica of an earlier version doesn't fill the column.
       const query = this.#db<Row>('batches').where(row =>
-        row
-          .where({ first_batch: firstBatch })
-          .orWhereIn('id', [id, firstBatch, ...ancestors]),
+        row.where({ first_batch: firstBatch }).orWhere({ id: firstBatch }),
       );
       if (last)
         query.whereRaw('(created_at, id) < (?, ?)', [last.created_at, last.id]);

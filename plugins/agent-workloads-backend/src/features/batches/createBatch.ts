@@ -11,7 +11,7 @@ import { createTemplateLookup } from '../../core/kube/templates';
 import { hasEnded } from '../pullRequests';
 import { readVisibleBatch } from './access';
 import { listBatchAuthors } from './authors';
-import { type BatchRecord, MAX_RELATED } from './BatchStore';
+import type { BatchRecord } from './BatchStore';
 import { startTargets } from './commands';
 import { defineBatch } from './defineBatch';
 import type { UserContext } from './queries';
@@ -90,8 +90,7 @@ async function linkToOriginal(
       Math.max(Date.parse(copy.createdAt), Date.parse(batch.createdAt) + 1),
     ).toISOString(),
     firstBatch: batch.firstBatch ?? id,
-    ancestors: [...(batch.ancestors ?? []), id].slice(-MAX_RELATED),
-    earlierAuthors: await listBatchAuthors(context.reader.store, batch),
+    earlierAuthors: listBatchAuthors(batch),
     targets: copy.targets.map(target => {
       const original = permitted.find(
         one => one.target.entityRef === target.entityRef,
