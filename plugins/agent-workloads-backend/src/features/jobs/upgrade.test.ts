@@ -12,6 +12,9 @@ it('repeats nothing that 0.7.0 has reported, and sends what it had not', async (
   );
   const migration = require(`${directory}/20270138_jobs.js`);
   await migration.down(db);
+  await db.raw(
+    'create table run_series (cluster_uid, namespace, series, workload_uid, attempt, finished_at, is_failing, notified_failing, notified_at)',
+  );
   const row = (series: string, isFailing: boolean, wasTold: boolean) => ({
     cluster_uid: api.store.clusterUid,
     namespace: 'demo',

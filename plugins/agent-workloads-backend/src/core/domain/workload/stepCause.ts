@@ -19,8 +19,6 @@ const REASONS = ['RunFailed', 'Stopped', 'ExecutionTimeout', 'WorkflowLost'];
 export function describeCauseKind(
   status: AgentWorkloadStatus | undefined,
 ): string | undefined {
-  // An older leader leaves the field as it is.
-  if (status?.phase === 'Completed') return undefined;
   return WORDS.get(status?.causeKind);
 }
 

@@ -88,7 +88,7 @@ export interface GatePlan {
 /** Bounds of the interval at which the controller retries after a problem. */
 const MIN_REQUEUE_MS = 5_000;
 const MAX_REQUEUE_MS = 5 * 60_000;
-/** A change of an action wakes its gate. The timer is for a lost wake-up, and for replicas of older releases. */
+/** A change of an action wakes its gate. The timer is for a lost wake-up. */
 const MIN_ACTION_REQUEUE_MS = 15_000;
 /** Reasons for a review that can come from an outage. */
 const TRANSIENT_REASONS = [
