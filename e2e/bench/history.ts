@@ -100,6 +100,7 @@ function createRow(index: number, size: number): object {
     newest: true,
     summed: true,
     search: '',
+    search_pairs: '',
     readers: ` group:default/${team < 2 ? 'risk' : `reviewers-${team}`} `,
     private_kind: 'environment',
     created_at: time,

@@ -21,6 +21,7 @@ import { WorkloadSignals } from './core/api/read/WorkloadSignals';
 import { InventoryEvents } from './core/api/inventory/InventoryEvents';
 import { createRouter } from './core/wiring/createRouter';
 import { readDatabaseMetrics } from './core/reconciler/metrics/readDatabaseMetrics';
+import { scheduleArchiveIndexing } from './core/wiring/scheduleArchiveIndexing';
 import { schedulePruning } from './core/wiring/schedulePruning';
 import type { StartLimits } from './core/admission/admit';
 
@@ -121,6 +122,7 @@ export function createBackend(options: BackendOptions): Backend {
       );
       // Logs a wrong policy address now, not at the first gate.
       void services.policyHealth.read();
+      await scheduleArchiveIndexing(services);
       await schedulePruning({
         ...services,
         ...config.history,

@@ -10,6 +10,7 @@ import type { Run } from '../domain/run/Run';
 import { isFromBeforeRetry } from '../domain/workload/externalRun';
 import { inheritGate } from '../domain/workload/gates/inheritGate';
 import { createWorkloadSeals } from '../domain/workload/seals/WorkloadSeals';
+import { getArchivedParameters } from '../storage/history/records';
 import type { ReconcilerPorts } from './ports';
 import { findPreviousAttempt } from './readArchive';
 
@@ -28,9 +29,7 @@ export async function withInheritedGates(
     attempt: record.attempt,
     gates: record.status.gates ?? [],
     // The Workflow's values may have been edited between the approval and the rebuild.
-    parameters: record.isRebuilt
-      ? undefined
-      : (record.parameters ?? record.trace?.parameters?.items),
+    parameters: record.isRebuilt ? undefined : getArchivedParameters(record),
     seals: createWorkloadSeals(ports.sealer, ports.store.clusterUid, {
       metadata: { namespace, uid: record.workloadUid },
     }),

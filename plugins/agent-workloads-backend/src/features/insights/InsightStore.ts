@@ -2,6 +2,7 @@ import type { LoggerService } from '@backstage/backend-plugin-api';
 import { stringifyError } from '@backstage/errors';
 import type { Knex } from 'knex';
 import { addDays, toLocalDay } from '../../core/domain/rules/days';
+import { parseAttemptRow } from '../../core/storage/history/attemptRow';
 import { applyFilter } from '../../core/storage/history/filterSql';
 import {
   narrowFilter,
@@ -81,7 +82,7 @@ export class InsightStore {
   /** One damaged record must not block all others. */
   #listEvents({ record, name }: { record: string; name: string }) {
     try {
-      return listEvents(JSON.parse(record)).map(event => ({
+      return listEvents(parseAttemptRow({ record })).map(event => ({
         ...event,
         day: toLocalDay(event.at, this.#timeZone),
       }));

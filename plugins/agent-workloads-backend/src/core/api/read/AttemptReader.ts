@@ -19,12 +19,10 @@ import {
 import type { RunArtifact } from '../../domain/run/RunArtifact';
 import { getConnection } from '../../kube/namespaces/getConnection';
 import { REQUEST_BUCKET } from '../../storage/runFiles/RequestFiles';
+import { getArchivedParameters } from '../../storage/history/records';
 import { computeStanding } from '../../domain/workload/standing';
 import { buildStepGraph } from '../../domain/run/buildStepGraph';
-import {
-  listFailedSteps,
-  listStepFailures,
-} from '../../domain/run/listStepFailures';
+import { listStepFailures } from '../../domain/run/listStepFailures';
 import { createWorkloadSeals } from '../../domain/workload/seals/WorkloadSeals';
 import type {
   AttemptKey,
@@ -355,7 +353,7 @@ function buildArchivedAttempt(
       nodes: record.nodes
         .filter(node => !record.hasLostDetails || node.finishedAt)
         .map(node => withFinishTime(node, record)),
-      ...(record.ended && toFailuresField(record.nodes, getEndedBy(record))),
+      ...(record.ended && toFailuresField(record.nodes, record.endedBy ?? [])),
     },
     files: workflow && {
       bucket: request ? REQUEST_BUCKET : record.bucket,
@@ -366,7 +364,7 @@ function buildArchivedAttempt(
     replacedSteps: record.replacedSteps,
     values: () => ({
       spec: record.spec,
-      parameters: record.parameters ?? record.trace?.parameters?.items,
+      parameters: getArchivedParameters(record),
     }),
     outputs: record.outputs,
     gates: () => toGateSnapshots(record.status, seals),
@@ -407,12 +405,6 @@ function buildPlannedAttempt(
 
 function toMessageField(message: string | undefined): { message?: string } {
   return message ? { message } : {};
-}
-
-/** An old row lacks Argo's groups, so any of its failed steps may have ended it. */
-function getEndedBy({ endedBy, phase, nodes }: AttemptRecord): string[] {
-  if (endedBy) return endedBy;
-  return phase === 'Failed' ? listFailedSteps(nodes).map(({ id }) => id) : [];
 }
 
 function toFailuresField(

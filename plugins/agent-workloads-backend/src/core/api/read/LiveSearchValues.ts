@@ -9,7 +9,7 @@ import type { AllowedWorkloads } from '../permissions/WorkloadPermissions';
 import type { WorkloadGroup } from './WorkloadIndex';
 import { toAttemptKey, type WorkloadSnapshot } from './WorkloadSnapshot';
 
-const NONE: SearchValues = { values: '' };
+const NONE: SearchValues = { values: '', pairs: '' };
 
 /** The parameters by which a search finds live workloads. Snapshots are immutable, so each is read once. */
 export class LiveSearchValues {

@@ -194,11 +194,13 @@ it('finds a run only if every word matches, and by a value only with the permiss
   expect(await count('database backup')).toEqual([1, 1]);
 });
 
-it('finds a run that was archived without names by the value of a pair', async () => {
-  await api.services.db('attempts').update({ search_pairs: null });
+it('finds a run that an old release archived by a name with its value', async () => {
+  await api.services
+    .db('attempts')
+    .update({ search_values: null, search_pairs: null });
   deleteWorkflow();
-  expect(await count('compress=yes')).toEqual([1, 1]);
-  expect(await count('zip=maybe')).toEqual([0, 0]);
+  expect(await count('zip=yes')).toEqual([1, 1]);
+  expect(await count('compress=yes')).toEqual([0, 0]);
 });
 
 it('counts a value only where a conditional permission shows it', async () => {

@@ -24,18 +24,10 @@ function createTermFilter(
   { caller, getSearchValues }: ViewContext,
 ): Filter {
   const needle = toSearchText(text);
-  const sought = pair && {
-    pair: toSearchPair(pair),
-    value: toSearchText(pair.value),
-  };
+  const sought = pair && toSearchPair(pair);
   const hasValue = (snapshot: WorkloadSnapshot) => {
-    const { values = '', pairs } = getSearchValues?.(snapshot) ?? {};
-    return (
-      values.includes(needle) ||
-      (sought &&
-        values.includes(sought.value) &&
-        (pairs?.includes(sought.pair) ?? true))
-    );
+    const { values = '', pairs = '' } = getSearchValues?.(snapshot) ?? {};
+    return values.includes(needle) || (sought && pairs.includes(sought));
   };
   return snapshot => {
     const { resource, spec, attempt, workflow } = snapshot;

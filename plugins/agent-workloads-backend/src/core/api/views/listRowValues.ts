@@ -8,7 +8,10 @@ import {
 } from '../../domain/run/runParameters';
 import { toText } from '../../domain/argo/nodes/valueSources';
 import { findKnownConnection } from '../../kube/namespaces/getConnection';
-import type { AttemptRecord } from '../../storage/history/History';
+import {
+  type AttemptRecord,
+  getArchivedParameters,
+} from '../../storage/history/History';
 import type { CoreServices } from '../../wiring/createCoreServices';
 import { createRunMask } from '../masking/createRunMask';
 import type { AllowedWorkloads } from '../permissions/WorkloadPermissions';
@@ -76,7 +79,7 @@ function showValues(
   );
   const recorded = workflow
     ? listRunParameters(workflow)
-    : (record?.parameters ?? record?.trace?.parameters?.items);
+    : record && getArchivedParameters(record);
   const parameters: readonly RunParameter[] = recorded ?? chosen;
   const mask = createRunMask(
     secrets,

@@ -30,8 +30,8 @@ interface Source {
 export interface SearchValues {
   /** One on each line. */
   values: string;
-  /** Each as `toSearchPair` writes it. Undefined if an older version archived the run. */
-  pairs?: string;
+  /** Each as `toSearchPair` writes it. */
+  pairs: string;
 }
 
 /** It has both of its ends, so `shard=1` finds neither `shard=10` nor `max-shard=1`. A value's first words are enough. */
@@ -46,7 +46,7 @@ export function toSearchPair(pair: { name: string; value: string }): string {
 export function toSearchValues(
   { kind, spec, parameters, listOtherValues }: Source,
   secrets: readonly string[],
-): Required<SearchValues> {
+): SearchValues {
   const chosen = Object.entries(spec.orchestration.parameters ?? {}).map(
     ([name, value]) => ({ name, value }),
   );

@@ -553,6 +553,14 @@ const MIGRATIONS = resolvePackagePath(
   'migrations',
 );
 
+/** As the first release left them. */
+const OLD_COLUMNS = {
+  started_at: null,
+  began_at: null,
+  search_values: null,
+  search_pairs: null,
+};
+
 const BEGAN_MIGRATION = '20270137_attempt_began_at.js';
 
 /** How the database executes a query. PostgreSQL sorts small tables, unless an index makes that unnecessary. */
@@ -647,7 +655,7 @@ describe.each(databases.eachSupportedId())('DatabaseHistory on %p', id => {
       return { knex, history, list };
     }
 
-    it('outlines an attempt by its columns, and an old row by its record', async () => {
+    it('outlines an attempt by its columns, and fills an old row first', async () => {
       const { knex, history } = await open();
       const times = {
         startedAt: '2026-11-23T12:01:00Z',
@@ -667,7 +675,7 @@ describe.each(databases.eachSupportedId())('DatabaseHistory on %p', id => {
         );
       const row = (attempt: number) =>
         knex('attempts').where({ workload_uid: 'outlined', attempt });
-      await row(1).update({ started_at: null, standing: null });
+      await row(1).update({ ...OLD_COLUMNS, standing: null });
       await row(2).update({ record: 'not read' });
       const outline = {
         ...times,
@@ -753,14 +761,6 @@ describe.each(databases.eachSupportedId())('DatabaseHistory on %p', id => {
         history.list({ sort: '-began', cursor, limit: 1 }),
       ).resolves.toBeDefined();
     });
-
-    it('follows a start that a replica of 0.7.0 records', async () => {
-      const { knex, list } = await open();
-      await knex('attempts')
-        .where({ workload_uid: 'queued' })
-        .update({ started_at: at(19) });
-      expect(await list(1)).toEqual(['queued 1']);
-    });
   });
 
   it('reads with one query what is asked at one moment', async () => {
@@ -780,19 +780,99 @@ describe.each(databases.eachSupportedId())('DatabaseHistory on %p', id => {
     expect(queries).toHaveBeenCalledTimes(1);
   });
 
-  it('finds the accents that older versions stored', async () => {
-    const knex = await databases.init(id);
-    const database = mockServices.database({ knex });
-    const history = await DatabaseHistory.create(database);
-    await history.upsert(aRecord());
-    for (const search of ['caf\u00e9', 'cafe\u0301']) {
-      await knex('attempts').update({ search });
-      const { total } = await history.list({
-        filter: { text: 'CAF\u00c9' },
-        limit: 1,
+  describe('the rows of an old release', () => {
+    const SECRET = 'key-of-the-backend';
+    const anOldRun = (workloadUid: string) =>
+      aRecord({
+        workloadUid,
+        target: 'component:default/orders',
+        startedAt: '2026-11-23T12:00:07Z',
+        spec: { ...aRecord().spec, objective: 'Caf\u00e9' },
+        trace: {
+          nodes: {},
+          steps: [],
+          unreadArtifacts: [],
+          isConnected: true,
+          parameters: {
+            digest: '',
+            items: [
+              { name: 'version', value: '1.4.1' },
+              { name: 'note', value: `uses ${SECRET}` },
+            ],
+          },
+        },
       });
-      expect(total).toBe(1);
+
+    async function open(count = 1) {
+      await shared('attempts').del();
+      const history = new DatabaseHistory(shared, [SECRET]);
+      for (let index = 0; index < count; index += 1)
+        await history.upsert(anOldRun(`w${index + 1}`));
+      await shared('attempts').update({
+        summed: true,
+        results_due_at: null,
+        batch: 'b1',
+      });
+      const readRows = () => shared('attempts').orderBy('workload_uid');
+      const current = await readRows();
+      await shared('attempts').update({ ...OLD_COLUMNS, search: 'caf\u00e9' });
+      const search = async (text: string) => {
+        const query = { ...parseSearch(text), withValues: { allOf: [] } };
+        return (await history.list({ search: query, limit: 1 })).total;
+      };
+      return { history, current, readRows, search };
     }
+
+    it("get today's list columns, and keep all others", async () => {
+      const { history, current, readRows } = await open();
+      expect(await history.fillOldRows()).toBe(false);
+      expect(await readRows()).toEqual(current);
+    });
+
+    it('are found by their text and values, but not by a secret', async () => {
+      const { search } = await open();
+      for (const text of ['CAFE', '1.4.1', 'version=1.4.1'])
+        expect([text, await search(text)]).toEqual([text, 1]);
+      for (const text of ['other=1.4.1', SECRET, 'uses'])
+        expect([text, await search(text)]).toEqual([text, 0]);
+    });
+
+    it('are listed while more than a batch is left, but not searched', async () => {
+      const { history, search } = await open(101);
+      expect((await history.list({ limit: 1 })).total).toBe(101);
+      await expect(search('1.4.1')).rejects.toMatchObject({
+        name: 'ServiceUnavailableError',
+        message: expect.stringContaining('still indexing'),
+      });
+      expect(await search('1.4.1')).toBe(101);
+    });
+
+    it("don't block a search if one is damaged", async () => {
+      const { history, search } = await open(2);
+      await shared('attempts')
+        .where({ workload_uid: 'w1' })
+        .update({ record: '{' });
+      expect(await search('1.4.1')).toBe(1);
+      const queries: Knex.Sql[] = [];
+      const collect = (query: Knex.Sql) => queries.push(query);
+      shared.on('query', collect);
+      await history.fillOldRows();
+      shared.off('query', collect);
+      expect(queries).toHaveLength(1);
+      expect(await planOf(shared, queries[0])).toMatch(/attempts_old_idx/);
+    });
+
+    it('name their failed steps as those that ended them', async () => {
+      const { history } = await open(0);
+      const nodes = [
+        { id: 'build', phase: 'Succeeded' },
+        { id: 'upload', phase: 'Failed' },
+      ] as AttemptRecord['nodes'];
+      await history.upsert(aRecord({ phase: 'Failed', nodes }));
+      expect((await history.get(key))?.endedBy).toEqual(['upload']);
+      await history.upsert(aRecord({ phase: 'Failed', nodes, endedBy: [] }));
+      expect((await history.get(key))?.endedBy).toEqual([]);
+    });
   });
 
   it('calls old runs rejected that their gate ended', async () => {

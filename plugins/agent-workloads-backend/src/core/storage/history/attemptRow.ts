@@ -1,5 +1,6 @@
 import { toSearchText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { listStepValues } from '../../domain/run/masking/runSecrets';
+import { listFailedSteps } from '../../domain/run/listStepFailures';
 import { getArchivedKind } from '../../domain/run/runKind';
 import { getAttemptBeginning } from '../../domain/workload/getAttemptBeginning';
 import { listSearchTexts } from '../../domain/workload/listSearchTexts';
@@ -14,12 +15,12 @@ import {
   parseReadersColumn,
   toReadersColumn,
 } from './readersColumn';
-import type { AttemptRecord } from './records';
+import { type AttemptRecord, getArchivedParameters } from './records';
 import { toStorable } from './storable';
 
 export const TABLE = 'attempts';
 export const KEY = ['cluster_uid', 'workload_uid', 'attempt'];
-/** When an attempt began, as the indexes have it. Also right for rows that an earlier version writes. */
+/** When an attempt began. A query must use this expression, because the indexes have it. */
 export const BEGAN = 'coalesce(started_at, began_at, created_at)';
 
 export interface AttemptRow {
@@ -49,16 +50,13 @@ export interface AttemptRow {
   /** False until the daily sums include this version of the record. */
   summed: boolean;
   created_at: string;
-  /** Null in old rows. */
   started_at: string | null;
-  /** Null in most old rows, so queries use `BEGAN`. */
   began_at: string | null;
   finished_at: string | null;
   search: string;
   search_title: string | null;
-  /** Null in old rows. */
   search_values: string | null;
-  /** Null in old rows, also in some that have `search_values`. */
+  /** Null marks a row that `fillOldRows` hasn't reached yet. */
   search_pairs: string | null;
   cron_workflow: string | null;
   /** Each name is between spaces. */
@@ -69,10 +67,11 @@ export interface AttemptRow {
   record: string;
 }
 
-export function toAttemptRow(
+/** The columns for an attempt's state, start and search. They depend only on the record, so they can be written again. */
+export function toListColumns(
   record: AttemptRecord,
   secrets: readonly string[],
-): Omit<AttemptRow, 'newest'> {
+) {
   const { state, standing = null } = computeStanding({
     ...record.status,
     phase: record.phase,
@@ -81,7 +80,7 @@ export function toAttemptRow(
     {
       kind: getArchivedKind(record),
       spec: record.spec,
-      parameters: record.parameters,
+      parameters: getArchivedParameters(record),
       listOtherValues: () => [
         ...listStepValues(record.nodes),
         ...Object.values(record.trace?.groups ?? {}).flatMap(
@@ -93,6 +92,24 @@ export function toAttemptRow(
     secrets,
   );
   return {
+    phase: state,
+    standing,
+    started_at: record.startedAt ?? null,
+    began_at: getAttemptBeginning(record),
+    search: toStorable(
+      toSearchText(listSearchTexts(record.name, record.spec).join('\n')),
+    ),
+    search_values: toStorable(values),
+    search_pairs: toStorable(pairs),
+  };
+}
+
+export function toAttemptRow(
+  record: AttemptRecord,
+  secrets: readonly string[],
+): Omit<AttemptRow, 'newest'> {
+  return {
+    ...toListColumns(record, secrets),
     cluster_uid: record.clusterUid,
     workload_uid: record.workloadUid,
     attempt: record.attempt,
@@ -109,20 +126,11 @@ export function toAttemptRow(
     batch: record.batch || null,
     results_due_at: record.ended && record.target ? record.createdAt : null,
     pipeline: record.pipeline.name,
-    phase: state,
-    standing,
     ended: record.ended,
     summed: record.isGateless ?? false,
     created_at: record.createdAt,
-    started_at: record.startedAt ?? null,
-    began_at: getAttemptBeginning(record),
     finished_at: record.finishedAt ?? null,
-    search: toStorable(
-      toSearchText(listSearchTexts(record.name, record.spec).join('\n')),
-    ),
     search_title: record.searchTitle ?? null,
-    search_values: toStorable(values),
-    search_pairs: toStorable(pairs),
     called_templates: record.calledTemplates?.length
       ? toStorable(` ${record.calledTemplates.join(' ')} `)
       : null,
@@ -136,10 +144,17 @@ export function toAttemptRow(
   };
 }
 
+/**
+ * Reads a record of any release. It adds only what follows from the record itself: absent `authors`, `lineage` or
+ * `parameters` can mean unknown, and `status` has sealed parts.
+ */
 export function parseAttemptRow(
   row: Pick<AttemptRow, 'record'> & Partial<Pick<AttemptRow, 'readers'>>,
 ): AttemptRecord {
   const record: AttemptRecord = JSON.parse(row.record);
+  // An old record lacks Argo's groups, so any of its failed steps may have ended it.
+  if (!record.endedBy && record.phase === 'Failed')
+    record.endedBy = listFailedSteps(record.nodes).map(({ id }) => id);
   const own = listRecordReaders(record);
   const others = parseReadersColumn(row.readers).filter(
     reader => !own.includes(reader),

@@ -121,15 +121,10 @@ function whereMatchesTerm(
         values
           .whereRaw("search_title like ? escape '\\'", [pattern])
           .orWhereRaw("search_values like ? escape '\\'", [pattern]);
-        // An older replica updates only the values, so a pair alone may be one that is masked by now.
         if (pair)
-          values.orWhereRaw(
-            "(search_values like ? escape '\\' and (search_pairs is null or search_pairs like ? escape '\\'))",
-            [
-              toPattern(toSearchText(pair.value)),
-              toPattern(toSearchPair(pair)),
-            ],
-          );
+          values.orWhereRaw("search_pairs like ? escape '\\'", [
+            toPattern(toSearchPair(pair)),
+          ]);
       });
       applyFilter(permitted, withValues);
     });
@@ -172,18 +167,7 @@ function toMembershipTest(
 }
 
 function whereContainsText(query: Knex.QueryBuilder, text: string): void {
-  const escaped = escapeLike(text.toLowerCase());
-  // Older versions stored accents and line ends as people wrote them. `_` matches one character.
-  const older = escaped.replace(/\s+/g, '_');
-  const forms = new Set([
-    toSearchText(escaped),
-    older.normalize('NFC'),
-    older.normalize('NFD'),
-  ]);
-  query.andWhere(group => {
-    for (const form of forms)
-      group.orWhereRaw("search like ? escape '\\'", [`%${form}%`]);
-  });
+  query.whereRaw("search like ? escape '\\'", [toPattern(toSearchText(text))]);
 }
 
 function whereFalse(query: Knex.QueryBuilder): void {

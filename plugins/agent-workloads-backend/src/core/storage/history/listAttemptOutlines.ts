@@ -5,7 +5,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
 import { computeStanding } from '../../domain/workload/standing';
-import { type AttemptRow, parseAttemptRow, TABLE } from './attemptRow';
+import { type AttemptRow, TABLE } from './attemptRow';
 import type { AttemptKey, AttemptRecord } from './records';
 
 /** How an attempt stands, without its large record. */
@@ -17,10 +17,9 @@ type Columns = Pick<
 > & {
   phase: WorkloadState;
   standing: Standing | null;
-  record: string | null;
 };
 
-/** Newest attempt first. Old rows lack `started_at`, and their other columns may follow old rules, so their records decide. */
+/** Newest attempt first. */
 export async function listAttemptOutlines(
   db: Knex,
   { clusterUid, workloadUid }: Omit<AttemptKey, 'attempt'>,
@@ -35,22 +34,17 @@ export async function listAttemptOutlines(
       'standing',
       'started_at',
       'finished_at',
-    )
-    .select(db.raw('case when started_at is null then record end as record'));
-  return rows.map(({ record, ...row }) =>
-    record === null
-      ? {
-          attempt: row.attempt,
-          // SQLite returns a number.
-          ended: Boolean(row.ended),
-          phase: row.phase === 'Rejected' ? 'Failed' : row.phase,
-          state: row.phase,
-          standing: row.standing ?? undefined,
-          startedAt: row.started_at ?? undefined,
-          finishedAt: row.finished_at ?? undefined,
-        }
-      : toAttemptOutline(parseAttemptRow({ record })),
-  );
+    );
+  return rows.map(row => ({
+    attempt: row.attempt,
+    // SQLite returns a number.
+    ended: Boolean(row.ended),
+    phase: row.phase === 'Rejected' ? 'Failed' : row.phase,
+    state: row.phase,
+    standing: row.standing ?? undefined,
+    startedAt: row.started_at ?? undefined,
+    finishedAt: row.finished_at ?? undefined,
+  }));
 }
 
 export function toAttemptOutline(record: AttemptRecord): AttemptOutline {

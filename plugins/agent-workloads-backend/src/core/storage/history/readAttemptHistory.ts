@@ -15,7 +15,7 @@ import { applyRunChanges } from '../../domain/workload/spec';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import { listByLabel } from '../../kube/listByLabel';
 import { getConnection } from '../../kube/namespaces/getConnection';
-import type { AttemptRecord } from './records';
+import { type AttemptRecord, getArchivedParameters } from './records';
 
 /**
  * Collects what is known of a workload's attempts. The archive comes first, because only the backend writes to it.
@@ -84,7 +84,7 @@ export function toKnownAttempt(record: AttemptRecord): KnownAttempt {
     lineage,
     isCompleted: !isRebuilt && record.phase === 'Completed',
     hasStarted: record.workflow !== undefined,
-    parameters: record.parameters ?? record.trace?.parameters?.items,
+    parameters: getArchivedParameters(record),
     // A retry keeps the Workflow of an earlier attempt.
     beganAt: (isRetry && record.startedAt) || createdAt,
   };

@@ -71,7 +71,7 @@ export interface AttemptRecord extends AttemptKey {
   /** Snapshot with the gates and their decisions. */
   status: AgentWorkloadStatus;
   nodes: NodeView[];
-  /** The IDs of the steps whose failure ended the run. Absent in old rows. */
+  /** The IDs of the steps whose failure ended the run. */
   endedBy?: string[];
   /** The environment knows their bucket. */
   artifacts: RunArtifact[];
@@ -98,6 +98,13 @@ export interface AttemptRecord extends AttemptKey {
   hasLostDetails?: true;
   /** The nodes that a retry runs again, which replaces their files. The first ones have the masked end of their log. */
   replacedSteps?: Record<string, { log?: string }>;
+}
+
+/** The values that an attempt started with. An old record has them only if it reached a gate, and long ones are cut. */
+export function getArchivedParameters(
+  record: AttemptRecord,
+): RunParameter[] | undefined {
+  return record.parameters ?? record.trace?.parameters?.items;
 }
 
 /**
