@@ -117,6 +117,7 @@ export class KubeObjects extends KubeApi implements ClusterObjects {
       status?: { allowed?: boolean };
     }>({
       method: 'POST',
+      storesNothing: true,
       path: '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews',
       body: {
         apiVersion: 'authorization.k8s.io/v1',
