@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { TEMPLATE_VERSION } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { requireChrome } from '@agent-workloads/dev-cluster/src/services/chrome/findChrome';
 import {
   type Browser,
@@ -134,6 +135,12 @@ describe.skipIf(isSkipped)("Update all with a company's templates", () => {
     execFileSync('tar', ['-x', '-C', dataDir], { input });
     const shipped = join(ROOT, 'templates/pipeline-environment');
     const released = join(dataDir, 'templates/pipeline-environment');
+    // Without a version, its task would be refused, and could write no environment in that release's format.
+    edit(
+      join(released, 'template.yaml'),
+      /^metadata:$/m,
+      `metadata:\n  annotations: { agent-workloads.io/template-version: '${TEMPLATE_VERSION}' }`,
+    );
     copy(shipped, 'pipeline-environment');
     copy(shipped, 'company', 'monitoring');
     copy(released, 'from-0-7', 'monitoring');

@@ -445,16 +445,18 @@ describe.skipIf(isSkipped)('Update all', () => {
       });
     });
 
-    it('changes one environment with the template of 0.6.0, but refuses to update all', async () => {
+    it('refuses the template of 0.6.0, for one environment and for all', async () => {
       const path =
         '/catalog/entities/by-name/template/default/pipeline-environment';
       await expect
         .poll(async () => (await people.petra.ask(path)).text(), BRIEFLY)
         .toMatch(/^(?!.*unattended).*"steps"/);
-      await change('pipeline-environment', { cpu: '4' });
+      await expect(
+        change('pipeline-environment', { cpu: '4' }),
+      ).rejects.toThrow('copy the template again');
       expect(
         (await people.petra.client.getEnvironment(ref)).limits?.cpu?.limit,
-      ).toBe('4');
+      ).toBe('8');
       const page = await signIn(browser, USERS.platform, {
         baseURL: platform.url,
       });

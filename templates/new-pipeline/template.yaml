@@ -7,7 +7,7 @@ metadata:
   tags: [ai, agents, pipeline]
   annotations:
     # In your copy, set a new version whenever you change the manifests. What an earlier one wrote is then outdated.
-    agent-workloads.io/template-version: 'ead5e532'
+    agent-workloads.io/template-version: 'f0a7ca15'
 spec:
   type: pipeline
   owner: group:default/platform
@@ -232,9 +232,8 @@ spec:
                         description: One per line. The first is the default.
                         type: string
                         maxLength: 1000
-                        # A single line of choices is split at commas, because older links prefill this form that way.
-                        # The task warns if that may cut numbers apart, as in "0,5 %, 1,0 %".
-                        pattern: '^(?=[\s\S]*[^\s,])((?!\{\{)[\s\S])*$'
+                        # Refuses a single line with commas, which could be several choices or one, such as "0,5 %".
+                        pattern: '^(?!\s*[^\s,][^\n,]*,[^\n]*\s*$)(?=[\s\S]*[^\s,])((?!\{\{)[\s\S])*$'
                         errorMessage: { pattern: 'Enter one choice per line, without {{.' }
                         ui:widget: textarea
                         ui:options: { rows: 3 }
@@ -440,10 +439,7 @@ spec:
           {% else %}
           You can't launch runs here. Ask the environment's owner, **${{ steps.apply.output.environmentOwner }}**.
           {% endif %}
-          {% for warning in steps.values.output.warnings %}
-          - ${{ warning }}
-          {%- endfor %}
-          {%- for problem in steps.apply.output.problems %}
+          {% for problem in steps.apply.output.problems %}
           - ${{ problem.message }}
           {%- endfor %}
       - title: Manifest
@@ -457,9 +453,6 @@ spec:
         if: ${{ parameters.delivery == 'apply' and steps.apply.output.managers != '' }}
         content: |
           ${{ steps.apply.output.managers }} manages **${{ parameters.name }}**, so nothing was changed. Apply this manifest there, for example by committing it to your GitOps repository.
-          {% for warning in steps.values.output.warnings %}
-          - ${{ warning }}
-          {%- endfor %}
 
           ````yaml
           ${{ steps.apply.output.manifest }}
@@ -475,6 +468,3 @@ spec:
           {%- else -%}
           Nothing has been applied yet. The pull request writes the file `${{ steps.git.output.targetPath + "/" if steps.git.output.targetPath else "" }}pipelines/${{ parameters.name }}/pipeline.yaml`. Merge it, and wait until your GitOps tool has applied it.
           {%- endif %}
-          {% for warning in steps.values.output.warnings %}
-          - ${{ warning }}
-          {%- endfor %}

@@ -19,6 +19,10 @@ export function unpackReleasedTemplate(
   const target = join(folder, PATH, 'template.yaml');
   const template = parse(readFileSync(target, 'utf8'));
   template.metadata.name = RELEASED_TEMPLATE;
+  // Without a version, its task would be refused, and could write no pipeline in the release's format.
+  template.metadata.annotations ??= {
+    'agent-workloads.io/template-version': release,
+  };
   writeFileSync(target, stringify(template));
 
   // Backstage doesn't merge the lists of config files.

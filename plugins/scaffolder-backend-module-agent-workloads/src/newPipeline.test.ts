@@ -59,7 +59,7 @@ const QUESTIONS = [
   { name: 'team', type: 'text' },
   { name: 'max', type: 'number', number: -0.5 },
   { name: 'least', type: 'number', number: 0 },
-  { name: 'region', type: 'choice', choices: "- 'eu': b #, \\ us" },
+  { name: 'region', type: 'choice', choices: "- 'eu': b #\n \\ us" },
   { name: 'dry_run', type: 'yesNo', yes: true },
 ];
 
@@ -84,6 +84,18 @@ async function readPlatform(shared: JsonObject): Promise<JsonObject> {
   });
   return output.mock.calls[0][1];
 }
+
+const runValuesStep = (input: JsonObject, metadata = template.metadata) =>
+  createPipelineValuesAction({ shared: new Map() }).handler({
+    ...createMockActionContext({
+      input: { cluster: ANSWERS.cluster, ...input },
+    }),
+    templateInfo: {
+      entityRef: `template:default/${metadata.name}`,
+      entity: { metadata },
+    },
+    output: jest.fn(),
+  });
 
 /** Renders with the scaffolder's own action and the template's input. */
 async function render(changes: JsonObject = {}) {
@@ -146,7 +158,7 @@ describe('the form of templates/new-pipeline', () => {
     [
       'a choice with a tag of Argo',
       {
-        parameters: [{ name: 'x', type: 'choice', choices: 'a, {{b}}' }],
+        parameters: [{ name: 'x', type: 'choice', choices: 'a\n{{b}}' }],
       },
     ],
     [
@@ -186,26 +198,20 @@ describe('the form of templates/new-pipeline', () => {
     },
   );
 
-  it.each([
-    ['0,5 %, 1,0 %', 1],
-    ['500, 1,000', 1],
-    ['1,2 or more, none', 1],
-    ['0,5 %\n1,0 %, net', 0],
-    ['1,2,3', 0],
-    ['small, large', 0],
-  ])('accepts the choices %j, with %i warnings', async (choices, count) => {
-    const parameters = [{ name: 'size', type: 'choice', choices }];
-    expect(isAllowed({ ...ANSWERS, parameters })).toBe(true);
-    const output = jest.fn();
-    await createPipelineValuesAction({ shared: new Map() }).handler({
-      ...createMockActionContext({
-        input: { cluster: ANSWERS.cluster, parameters },
-      }),
-      output,
-    });
-    expect(output).toHaveBeenCalledWith(
-      'warnings',
-      Array(count).fill(expect.stringContaining('choices of size were split')),
+  it.each(['small, large', '0,5 %, 1,0 %', ' 1,2,3\r\n'])(
+    'refuses the single line of choices %j, in the form and in the task',
+    async choices => {
+      const parameters = [{ name: 'size', type: 'choice', choices }];
+      expect(isAllowed({ ...ANSWERS, parameters })).toBe(false);
+      await expect(runValuesStep({ parameters })).rejects.toThrow(
+        'The choices of size are a single line with commas. Enter one choice per line',
+      );
+    },
+  );
+
+  it('refuses a copy without a version', async () => {
+    await expect(runValuesStep({}, { name: 'ours' })).rejects.toThrow(
+      /template:default\/ours has no annotation .* copy the template again/,
     );
   });
 
@@ -306,28 +312,12 @@ describe('what templates/new-pipeline makes', () => {
   });
 
   it.each([
-    [
-      'lines',
-      '0,5 %\n1,0 %, net \r\n\n2,5 %\n',
-      ['0,5 %', '1,0 %, net', '2,5 %'],
-    ],
-    ['commas between digits', '1,2 or more, none', ['1', '2 or more', 'none']],
-    [
-      'the commas of an older link',
-      'small, very large,\n',
-      ['small', 'very large'],
-    ],
-    ['commas between whole numbers', '1,2,3', ['1', '2', '3']],
-    [
-      'commas with and without spaces',
-      '10,20,50, 100',
-      ['10', '20', '50', '100'],
-    ],
-    ['commas between pairs', '10,20, 50,100', ['10', '20', '50', '100']],
-    ['commas between names', 'v1,2x, s3,4k', ['v1', '2x', 's3', '4k']],
-  ])('takes choices apart at %s', async (_, choices, expected) => {
+    ['0,5 %\n1,0 %, net \r\n\n2,5 %\n', ['0,5 %', '1,0 %, net', '2,5 %']],
+    [' small\n', ['small']],
+  ])('takes one choice from each line of %j', async (choices, expected) => {
     const parameters = [{ name: 'size', type: 'choice', choices }];
     expect(isAllowed({ ...ANSWERS, parameters })).toBe(true);
+    await runValuesStep({ parameters });
     const { pipeline } = await render({ parameters });
     expect(pipeline.spec.arguments.parameters).toEqual([
       { name: 'size', enum: expected, value: expected[0] },

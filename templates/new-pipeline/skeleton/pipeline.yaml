@@ -80,9 +80,7 @@ spec:
 {% for each in parameters %}
       - name: ${{ each.name | dump }}
 {% if each.type == "choice" %}
-{% set text = each.choices | trim %}
-{% set lines = text if "\n" in text else text | replace(",", "\n") | trim %}
-{% set choices = (lines | replace(r/\s*\n\s*/g, "\n")).split("\n") %}
+{% set choices = (each.choices | trim | replace(r/\s*\n\s*/g, "\n")).split("\n") %}
         enum: ${{ choices | dump }}
         value: ${{ choices[0] | dump }}
 {% elif each.type == "yesNo" %}

@@ -2,7 +2,7 @@
 /* eslint-disable */
 /**
  * A hash of the template files from which a pipeline environment's manifests are rendered. It is the version of the
- * shipped software template, and of every copy that has no version of its own.
+ * shipped software template, and of environments that are rendered from a values file.
  * @public
  */
 export const TEMPLATE_VERSION = '630cff11';

@@ -8,10 +8,8 @@ const TYPES = ['text', 'number', 'choice', 'yesNo'] as const;
 function describeParameter(t: Text, row: Answers) {
   const type = TYPES.find(each => each === row.type) ?? 'text';
   const yesNo = t(row.yes ? 'fields.changes.yes' : 'fields.changes.no');
-  // As in the template's skeleton, a single line is split at commas.
-  const lines = String(row.choices ?? '').trim();
-  const choices = lines
-    .split(lines.includes('\n') ? '\n' : ',')
+  const choices = String(row.choices ?? '')
+    .split('\n')
     .map(choice => choice.trim())
     .filter(Boolean);
   const defaults = {

@@ -1,7 +1,7 @@
 import type { Answers } from './listChanges';
 import type { ExistingResource } from './useExistingResource';
 
-/** The answers with which a change starts. Copies of older templates lack some fields. */
+/** The answers with which a change starts. */
 export function toInitialAnswers({
   form,
   pages,
@@ -14,11 +14,10 @@ export function toInitialAnswers({
     managedBy !== undefined && fields.get('delivery')?.enum?.includes('show');
   return {
     // The review lists the initial answers first, in this order.
-    ...(fields.get('summary')?.type === 'array' && { summary: [] }),
+    summary: [],
     ...form.answers,
     ...(showsManifests && { delivery: 'show' }),
-    ...(form.pullRequest &&
-      fields.has('unattended') && { delivery: 'pullRequest' }),
+    ...(form.pullRequest && { delivery: 'pullRequest' }),
     basis: form.basis,
   };
 }

@@ -34,6 +34,19 @@ describe('agent-workload:environment:values', () => {
     });
   });
 
+  it('refuses a copy of the template without a version', async () => {
+    const { context } = aContext<Parameters<typeof action.handler>[0]>({
+      input: { cluster: 'embedded', values: {} },
+    });
+    const templateInfo = {
+      entityRef: 'template:default/ours',
+      entity: { metadata: { name: 'ours' } },
+    };
+    await expect(action.handler({ ...context, templateInfo })).rejects.toThrow(
+      /template:default\/ours has no annotation .* copy the template again/,
+    );
+  });
+
   it('says everything that is wrong at once, without a stack', async () => {
     const { context } = aContext<Parameters<typeof action.handler>[0]>({
       input: {

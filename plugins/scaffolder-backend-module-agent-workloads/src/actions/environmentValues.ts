@@ -2,7 +2,6 @@ import { ConflictError, InputError } from '@backstage/errors';
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
 import type { JsonObject, JsonValue } from '@backstage/types';
 import {
-  ANNOTATIONS,
   completeEnvironmentValues,
   listValueProblems,
   shortDigest,
@@ -28,6 +27,7 @@ import {
   type BackendOptions,
 } from '../support';
 import { hasErrorName } from '../support/hasErrorName';
+import { readTemplateVersion } from '../support/readTemplateVersion';
 import { assertNoReviewNeeded, NEW_BASIS } from './checkBasis';
 import { examples } from './environmentValues.examples';
 
@@ -196,6 +196,7 @@ export const createEnvironmentValuesAction = (
     },
     handler: ctx =>
       withReadableErrors(ctx.signal, 'Nothing was changed.', async () => {
+        const version = readTemplateVersion(ctx);
         const cluster = resolveClusterName(ctx.input);
         const {
           services: sources = {},
@@ -303,9 +304,8 @@ export const createEnvironmentValuesAction = (
           undecided: questions.map(({ name }) => name),
           template: ctx.templateInfo?.entityRef,
         });
-        const { annotations } = ctx.templateInfo?.entity?.metadata ?? {};
         ctx.output('values', {
-          ...withVersion(values, annotations?.[ANNOTATIONS.templateVersion]),
+          ...withVersion(values, version),
           platformRecord,
         });
       }),

@@ -6,11 +6,12 @@ import {
   fillPlaceholders,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { SharedServices } from '../environment/sharedServices';
-import { listChoiceWarnings } from '../pipeline/listChoiceWarnings';
+import { assertOneChoicePerLine } from '../pipeline/assertOneChoicePerLine';
 import { resolveClusterName } from '../support';
+import { readTemplateVersion } from '../support/readTemplateVersion';
 import { examples } from './pipelineValues.examples';
 
-/** The template's own default up to 0.6.0. An environment falls back to it too. */
+/** An environment falls back to the same group. */
 const FALLBACK_APPROVERS = ['group:default/approvers'];
 
 /** Reads from app-config what the platform requires of a pipeline's pods. Needs no access to the cluster. */
@@ -60,15 +61,13 @@ export const createPipelineValuesAction = (options: {
                     .optional(),
                   choices: z
                     .string()
-                    .describe(
-                      'The choices, one per line, or in one line with commas between them.',
-                    )
+                    .describe('The choices, one per line.')
                     .optional(),
                 })
                 .passthrough(),
             )
             .describe(
-              "The pipeline's parameters, as the form has them. They are only checked for `warnings`.",
+              "The pipeline's parameters, as the form has them. The step fails if a parameter's choices are a single line with commas.",
             )
             .optional(),
       },
@@ -96,15 +95,12 @@ export const createPipelineValuesAction = (options: {
             .describe(
               'The entity refs of the approvers for a pipeline whose author names none: `agentWorkloads.defaults.approvers` in app-config, or else `group:default/approvers`.',
             ),
-        warnings: z =>
-          z
-            .array(z.string())
-            .describe(
-              'Warnings, escaped for Markdown, about choices whose commas may belong to numbers.',
-            ),
       },
     },
     async handler(ctx) {
+      // A template without a version must fail at its first step.
+      readTemplateVersion(ctx);
+      assertOneChoicePerLine(ctx.input.parameters ?? []);
       const cluster = resolveClusterName(ctx.input);
       const completed = completePlatformValues(options.shared.get(cluster));
       if ('problems' in completed)
@@ -131,8 +127,5 @@ export const createPipelineValuesAction = (options: {
         'defaultApprovers',
         approvers.length > 0 ? approvers : FALLBACK_APPROVERS,
       );
-      const warnings = listChoiceWarnings(ctx.input.parameters ?? []);
-      for (const warning of warnings) ctx.logger.warn(warning);
-      ctx.output('warnings', warnings);
     },
   });

@@ -173,12 +173,6 @@ export const createPullRequestAction = ({
             .describe(
               "The pull request's whole description, as Markdown: who asks, what changes, and what to check before merging.",
             ),
-        notes: z =>
-          z
-            .string()
-            .describe(
-              "The same as `description`, but without the user's own text about the environment or pipeline.",
-            ),
       },
     },
     handler: ctx =>
@@ -213,8 +207,8 @@ export const createPullRequestAction = ({
           const others = open.filter(other =>
             new RegExp(`^${prefix}(-[0-9a-f]{8}){1,2}$`).test(other.branch),
           );
-          const { written, unneeded, folder, description, notes } =
-            preparePullRequest({
+          const { written, unneeded, folder, description } = preparePullRequest(
+            {
               ...input,
               repository,
               stored,
@@ -228,7 +222,8 @@ export const createPullRequestAction = ({
               hasOneCluster:
                 config.getOptionalConfigArray('agentWorkloads.clusters')
                   ?.length === 1,
-            });
+            },
+          );
           // The digest identifies an update. The task's ID follows, so that a leftover branch is never in the way.
           const stem = unattended
             ? `${prefix}-${shortDigest(
@@ -276,7 +271,6 @@ export const createPullRequestAction = ({
           if (folder) ctx.output('targetPath', folder);
           ctx.output('filesToDelete', unneeded);
           ctx.output('description', description);
-          ctx.output('notes', notes);
         },
       ),
   });

@@ -1,8 +1,8 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { resolveSafeChildPath } from '@backstage/backend-plugin-api';
 import { createTemplateAction } from '@backstage/plugin-scaffolder-node';
-import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { addTemplateRecord } from '../pipeline/addTemplateRecord';
+import { readTemplateVersion } from '../support/readTemplateVersion';
 import { examples } from './recordPipeline.examples';
 
 /** Writes into a rendered pipeline what later updates must know about its template. */
@@ -22,12 +22,12 @@ export const createRecordPipelineAction = () =>
       },
     },
     async handler({ input, templateInfo, workspacePath }) {
-      if (!templateInfo) return;
-      const { annotations } = templateInfo.entity?.metadata ?? {};
+      const version = readTemplateVersion({ templateInfo });
+      if (!templateInfo || !version) return;
       const file = resolveSafeChildPath(workspacePath, input.path);
       const text = addTemplateRecord(await readFile(file, 'utf8'), input.path, {
         template: templateInfo.entityRef,
-        version: annotations?.[ANNOTATIONS.templateVersion] ?? '',
+        version,
       });
       await writeFile(file, text);
     },

@@ -75,9 +75,9 @@ describe('an environment from 0.6.0', () => {
   });
 
   it("deletes only generated files, and names the company's line", () => {
-    const { unneeded, notes } = prepare(RELEASED, ENVIRONMENT);
+    const { unneeded, description } = prepare(RELEASED, ENVIRONMENT);
     expect(unneeded).toEqual(['services/opa/opa.yaml']);
-    expect(notes).toMatch(
+    expect(description).toMatch(
       /`kustomization.yaml` has no checksum.*- team-access.yaml/s,
     );
   });

@@ -97,7 +97,7 @@ function assertBuilds(
 /** Decides what a pull request writes, and into which folder of the repository. */
 export function preparePullRequest(
   input: PullRequestInput,
-): FolderChange & { folder: string; description: string; notes: string } {
+): FolderChange & { folder: string; description: string } {
   const { repository, stored, rendered, namespace, pipeline } = input;
   const basis = /^([0-9a-f]{8}|new)$/.test(input.basis ?? '')
     ? input.basis
@@ -164,12 +164,15 @@ export function preparePullRequest(
         ? "**The environment's own manifests aren't in this folder.** Make sure that your GitOps tool applies it. If a pull request for the environment is open, merge that first, and submit this pipeline again."
         : "**The environment exists, but this folder doesn't have it yet.** If its manifests are in another place, change them there instead, or two copies will overwrite each other.",
     });
-  const facts = {
+  const purpose =
+    annotations[ANNOTATIONS.description] ?? annotations[ANNOTATIONS.title];
+  const description = describePullRequest({
     ...change,
     subject: formatSubject(input),
     folder,
     requester: input.requester,
     unattended: input.unattended,
+    purpose: purpose?.toString(),
     isNew: !stored.has(mainFile),
     owner,
     ownersBefore: [
@@ -183,16 +186,6 @@ export function preparePullRequest(
       rendered.get('README.md'),
       files.get('README.md'),
     ),
-  };
-  const purpose =
-    annotations[ANNOTATIONS.description] ?? annotations[ANNOTATIONS.title];
-  return {
-    ...change,
-    folder,
-    description: describePullRequest({
-      ...facts,
-      purpose: purpose?.toString(),
-    }),
-    notes: describePullRequest(facts),
-  };
+  });
+  return { ...change, folder, description };
 }

@@ -36,7 +36,7 @@ export const updateMessages = {
   failed: 'Couldn’t prepare the update',
   noScaffolder: 'Software templates aren’t available in this Backstage app.',
   oldTemplate:
-    'Your copy of the software template {{template}} has no parameter “unattended”, so its tasks could overwrite manual edits without a review. Copy the template and its skeleton from the current release. Until then, change each one from its form.',
+    'Your copy of the software template {{template}} has no parameter “unattended”, so its tasks could overwrite manual edits without a review. Copy the template and its skeleton from the current release.',
   changes: {
     title: 'What changes',
     template: 'The current template, with all of the platform’s current values',

@@ -84,7 +84,7 @@ function compareTemplate(
   const found =
     record && templates.find(name, 'agent-workload:environment:values');
   if (record?.template && !found) return [{ type: 'template', name }];
-  // A copy of the template from 0.7.0 has no version. An older one writes today's, but no record.
+  // A skeleton from before 0.7.0 may have written today's version, but no record.
   const isCurrent =
     annotations[ANNOTATIONS.templateVersion] ===
       (found?.version ?? TEMPLATE_VERSION) &&

@@ -69,7 +69,7 @@ function toDefault({
   if (type === 'number') return { value: number?.toString() };
   if (type !== 'choice') return { value: text || (optional ? '' : undefined) };
   const options = choices
-    .split(choices.trim().includes('\n') ? '\n' : ',')
+    .split('\n')
     .map(option => option.trim())
     .filter(Boolean);
   return { enum: options, value: options[0] };

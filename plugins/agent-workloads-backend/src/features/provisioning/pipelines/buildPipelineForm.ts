@@ -293,7 +293,7 @@ function toFormQuestion(
       ? { name, type: 'text', optional: true }
       : { name, type: 'text', text: value };
   const [first = ''] = choices;
-  // The form splits a single line at its commas.
+  // The form refuses a single line with commas.
   const isPlain = choices.length > 1 || !first.includes(',');
   return value === first && isPlain
     ? { name, type: 'choice', choices: choices.join('\n') }

@@ -6,34 +6,16 @@ import { findOutdatedPipeline } from './findOutdatedPipeline';
 
 const OUTDATED = [{ type: 'template' }];
 
-it.each([
-  ['no CA', { name: 'tmp', emptyDir: {} }, OUTDATED],
-  [
-    'a similar name',
-    { name: 'cache', configMap: { name: 'agent-workloads-cache' } },
+it('calls a generated pipeline without a record outdated', () => {
+  const annotations = {
+    'agent-workloads.io/platform-fields': '{"labels":{},"spec":{}}',
+  };
+  const spec = { templates: [{ name: 'propose' }, { name: 'act' }] };
+  const pipeline = aTemplate({ metadata: { annotations }, spec });
+  expect(findOutdatedPipeline(pipeline, {}, new CatalogTemplates())).toEqual(
     OUTDATED,
-  ],
-  [
-    'the CA',
-    { name: 'ca', configMap: { name: 'agent-workloads-ca', optional: true } },
-    [],
-  ],
-])(
-  'tells by its volumes if a pipeline is outdated, with %s',
-  (_, volume, reasons) => {
-    const annotations = {
-      'agent-workloads.io/platform-fields': '{"labels":{},"spec":{}}',
-    };
-    const spec = {
-      templates: [{ name: 'propose' }, { name: 'act' }],
-      volumes: [volume],
-    };
-    const pipeline = aTemplate({ metadata: { annotations }, spec });
-    expect(findOutdatedPipeline(pipeline, {}, new CatalogTemplates())).toEqual(
-      reasons,
-    );
-  },
-);
+  );
+});
 
 const OURS = 'template:default/ours';
 const actions = ['agent-workload:pipeline:values'];
@@ -42,6 +24,7 @@ const MISSING = [{ type: 'template', name: OURS }];
 it.each([
   ['has the same version', { version: '1', actions }, []],
   ['has another version', { version: '2', actions }, OUTDATED],
+  ['has no version', { actions }, OUTDATED],
   ['is gone', undefined, MISSING],
   ['writes no pipelines', { version: '1', actions: ['debug:log'] }, MISSING],
 ])('compares with the recorded template, which %s', (_, found, reasons) => {

@@ -5,7 +5,6 @@ import {
   fillPlaceholders,
   type OutdatedReason,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { z } from 'zod';
 import type { WorkflowTemplate } from '../../../core/domain/argo/types';
 import { canonicalJson } from '../../../core/domain/digest';
 import type { CatalogTemplates } from '../CatalogTemplates';
@@ -22,9 +21,6 @@ type PlatformFields = {
 
 /** The cache replaces a template when it changes, and the config changes only with a restart. */
 const known = new WeakMap<WorkflowTemplate, OutdatedReason[] | undefined>();
-
-/** The version of the shipped skeleton in 0.7.0, the last release whose pipelines recorded none. */
-const UNRECORDED_VERSION = 'ead5e532';
 
 /** The labels and spec fields that the platform gives a pipeline today. Undefined if its config is invalid. */
 export function buildCurrentFields(
@@ -48,16 +44,6 @@ function toNamedValues({
 }: PlatformFields): Record<string, unknown> {
   const { annotations } = (podMetadata ?? {}) as { annotations?: unknown };
   return { ...spec, labels, annotations };
-}
-
-const caVolumeSchema = z.object({
-  configMap: z.object({ name: z.literal('agent-workloads-ca') }),
-});
-
-/** Whether the pipeline has the volume with its environment's private CA. Those from before 0.7.0 lack it, and need an update. */
-function hasCaVolume({ spec }: WorkflowTemplate): boolean {
-  const volumes: unknown[] = Array.isArray(spec.volumes) ? spec.volumes : [];
-  return volumes.some(volume => caVolumeSchema.safeParse(volume).success);
 }
 
 /** Undefined if no software template wrote the pipeline, or no update can work. */
@@ -101,10 +87,7 @@ function compareTemplate(
   const record = readTemplateRecord(pipeline);
   const found = templates.find(name, 'agent-workload:pipeline:values');
   if (record && !found) return [{ type: 'template', name }];
-  const isCurrent = record
-    ? record.version === (found?.version ?? '')
-    : hasCaVolume(pipeline) &&
-      (found?.version ?? UNRECORDED_VERSION) === UNRECORDED_VERSION;
+  const isCurrent = record && record.version === found?.version;
   return isCurrent ? [] : [{ type: 'template' }];
 }
 
