@@ -8,7 +8,7 @@ import { startLargeRun } from './startLargeRun';
 /* Measures how smoothly people scroll through a log of 100,000 lines in a real browser, and what opening one of 200 MB transfers. */
 const LINES = 100_000;
 const LOG =
-  'agent-workloads/embedded/agent-workloads-demo/competitor-analysis/logs';
+  'agent-workloads/embedded/agent-workloads-demo/competitor-analysis/overview';
 const SCROLLED_MS = 6_000;
 const HUGE_BYTES = 200e6;
 /** The largest log that opens whole. */

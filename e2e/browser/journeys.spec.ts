@@ -69,7 +69,7 @@ test('the log of a step grows until a person stops the run, and its last lines s
       "let n = 0; setInterval(() => console.log('Read complaint', (n += 1)), 200); return;",
     ),
   );
-  await open(rita, `${pageOf(await runRefunds(pipeline))}/logs`);
+  await open(rita, `${pageOf(await runRefunds(pipeline))}/overview`);
   const log = rita.getByRole('log');
   await expect(log).toContainText('Read complaint 1');
   await expect(rita.getByRole('button', { name: 'Pause' })).toBeVisible();

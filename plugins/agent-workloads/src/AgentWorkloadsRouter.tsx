@@ -1,7 +1,6 @@
 import type { JobRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ComponentType, JSX } from 'react';
 import {
-  Navigate,
   Outlet,
   Route,
   Routes,
@@ -80,8 +79,6 @@ const PAGES = {
     import('./workloads/StoppedRunsPage').then(m => m.StoppedRunsPage),
   ),
 
-  // Batches are rows of the list.
-  '/batches': <Navigate to=".." relative="path" replace />,
   [batchRouteRef.path]: lazyPage(() =>
     import('./batches/BatchPage').then(m => m.BatchPage),
   ),

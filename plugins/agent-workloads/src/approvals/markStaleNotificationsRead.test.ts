@@ -87,7 +87,7 @@ it('reads everything about the run that the user looks at', async () => {
     other: ['run-result', '/agent-workloads/main/demo/ab'],
     foreign: ['news', '/catalog'],
   };
-  const pathname = '/agent-workloads/main/demo/a/logs';
+  const pathname = '/agent-workloads/main/demo/a/details';
   expect(await getMarkedAsRead(notices, { pathname })).toEqual([
     'waits',
     'result',

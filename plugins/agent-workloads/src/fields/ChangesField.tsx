@@ -30,11 +30,9 @@ import { RefText } from '../shared/components/RefText';
 function isOpenedFor(
   { form }: ExistingResource,
   opened: LinkedValues,
-  isPipeline: boolean,
 ): boolean {
   if (opened.basis === NEW) return opened.owner === form.answers.owner;
-  // Older links to a pipeline have no basis.
-  return isChange(opened) || (isPipeline && opened.basis === undefined);
+  return isChange(opened);
 }
 
 /** Previews the form's changes. The value is the version that the user reviewed, or "new". */
@@ -70,7 +68,7 @@ export const ChangesField = (
   const isTaken =
     isNamedHere &&
     existing !== undefined &&
-    !(isSameTarget && isOpenedFor(existing, opened, isPipeline));
+    !(isSameTarget && isOpenedFor(existing, opened));
   const losses = changes.filter(({ field }) => dataFields.includes(field));
   const losesData = losses.length > 0;
   // After a reload, an unconfirmed form no longer knows its version.

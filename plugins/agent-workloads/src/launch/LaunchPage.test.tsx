@@ -38,7 +38,7 @@ describe('LaunchPage', () => {
 
   it('shows what a link filled in and what is overruled, and launches nothing by itself', async () => {
     const { api } = await renderPages(
-      `${VISUAL}&objective=Look&url=https://a.example/&threshold=0.10&parameters.max_pages=7&step=review`,
+      `${VISUAL}&objective=Look&url=https://a.example/&threshold=0.10&parameters.max_pages=7`,
     );
     const launch = jest.spyOn(api, 'launch');
     expect(

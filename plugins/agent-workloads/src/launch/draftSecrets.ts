@@ -10,15 +10,15 @@ type Draft = { typed: LaunchForm; cleared?: Values };
 
 /** A draft as the browser stores it. */
 export type WithoutSecrets<T> = T & {
-  /** The secrets that the form started with, and gets from there again. Absent in drafts of 0.5.0, which have the values. */
-  untouched?: string[];
+  /** The secrets that the form started with, and gets from there again. */
+  untouched: string[];
 };
 
 /** Takes the secrets out of a draft. Those that the user typed count as cleared, so that the form asks for them again. */
 export function omitSecrets<T extends Draft>(
   draft: T,
-  start: Values = {},
-  pipeline?: Pick<PipelineView, 'parameters'>,
+  start: Values,
+  pipeline: Pick<PipelineView, 'parameters'> | undefined,
 ): WithoutSecrets<T> {
   const isSecret = ([name, value]: [string, string]) =>
     value !== '' &&
@@ -49,7 +49,7 @@ export function restoreSecrets<T extends Draft>(
   start: Values,
 ): T {
   const restored = Object.entries(start).filter(([name]) =>
-    draft.untouched?.includes(name),
+    draft.untouched.includes(name),
   );
   const parameters = {
     ...draft.typed.parameters,

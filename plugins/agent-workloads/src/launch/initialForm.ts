@@ -201,10 +201,9 @@ export function withHiddenFields(
   };
 }
 
-/** The parameters of the URL that fill in the form. `step` is left over from links of earlier versions. */
+/** The parameters of the URL that fill in the form. */
 export function getFormParams(params: URLSearchParams): URLSearchParams {
   const start = new URLSearchParams(params);
   start.delete('pipeline');
-  start.delete('step');
   return start;
 }

@@ -83,23 +83,6 @@ it('keeps a secret that the form started with after a reload, without storing it
   expect(await field(/^db-password/)).toHaveValue('hunter2');
 });
 
-it('takes the secrets out of all drafts of 0.5.0', async () => {
-  const other = 'agent-workloads.launch user:default/rita?name=x#objective';
-  const draft = {
-    typed: { parameters: { 'as-of': 'today', apiToken: 'hunter2' } },
-    cleared: { password: 'hunter2' },
-  };
-  sessionStorage.setItem(other, JSON.stringify(draft));
-  sessionStorage.setItem(
-    other.replace('name=x', 'parameters.token=hunter2'),
-    'null',
-  );
-  await openForm();
-  await field(/^as-of/);
-  expect(readStorage()).not.toContain('hunter2');
-  expect(sessionStorage.getItem(other)).toContain('today');
-});
-
 it.each([true, false])(
   'says nothing about approvals or agents without a gate (connected: %s)',
   async connected => {

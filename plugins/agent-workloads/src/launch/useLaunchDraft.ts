@@ -51,7 +51,6 @@ export function useLaunchDraft(
   });
   const text = JSON.stringify(omitSecrets(draft, parameters, pipeline));
   useEffect(() => write(storageKey, text), [storageKey, text]);
-  useEffect(cleanOldDrafts, []);
   // Changed input is a different launch, so it needs a new idempotency key.
   const change = (input: Partial<LaunchInput>) =>
     setDraft({ ...draft, ...input, idempotencyKey: newIdempotencyKey() });
@@ -72,22 +71,5 @@ function write(storageKey: string, text: string): void {
     sessionStorage.setItem(storageKey, text);
   } catch {
     // Everything else works without it.
-  }
-}
-
-/** Version 0.5.0 stored secrets too. */
-function cleanOldDrafts(): void {
-  try {
-    for (const key of Object.keys(sessionStorage)) {
-      if (!key.startsWith(KEY_PREFIX)) continue;
-      const draft = read(key);
-      if (draft?.untouched) continue;
-      sessionStorage.removeItem(key);
-      // A link's secret is in the key, so such a draft starts again from its link.
-      if (draft && key === omitSecretsFromKey(key))
-        write(key, JSON.stringify(omitSecrets(draft)));
-    }
-  } catch {
-    // Without storage, there are no drafts.
   }
 }

@@ -41,13 +41,12 @@ it.each([
   ).toEqual(['Runs', 'Approvals', ...tabs, 'Insights']);
 });
 
-it.each([
-  ['/batches', 'Runs'],
-  ['/pipelines/embedded/team/deploy/budget', 'Runs'],
-])('still opens %s', async (path, name) => {
-  await renderPages(path, { pipelines: [REFUSED] });
+it("opens a pipeline's runs at an unknown tab", async () => {
+  await renderPages('/pipelines/embedded/team/deploy/other', {
+    pipelines: [REFUSED],
+  });
   expect(
-    await screen.findByRole('tab', { name, selected: true }),
+    await screen.findByRole('tab', { name: 'Runs', selected: true }),
   ).toBeVisible();
 });
 

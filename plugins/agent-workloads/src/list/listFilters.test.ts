@@ -59,10 +59,6 @@ describe('filters in the address', () => {
   });
 });
 
-it('sorts a link from an earlier version by the latest attempt', () => {
-  expect(parseFilters(new URLSearchParams('sort=created')).sort).toBe('began');
-});
-
 const NOW = Date.parse('2026-12-17T12:00:00Z');
 
 describe('toListQuery', () => {

@@ -91,9 +91,7 @@ export function parseFilters(params: URLSearchParams): ListFilters {
     const value = params.get(name);
     return value && isValid(value) ? { [name]: value } : {};
   };
-  // Links from earlier versions sort by creation.
-  const sortParam = params.get('sort')?.replace('created', 'began');
-  const sort = SORTS.find(each => each === sortParam);
+  const sort = SORTS.find(each => each === params.get('sort'));
   return {
     ...Object.fromEntries(
       FACETS.flatMap(name => Object.entries(readParam(name, () => true))),

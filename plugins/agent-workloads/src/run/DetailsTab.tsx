@@ -37,7 +37,7 @@ export const DetailsTab = (props: {
     conditions: record && <ConditionList conditions={record.conditions} />,
     // Most of a spec's settings don't apply in a connected namespace.
     yaml: !workload.connection && (
-      <FoldedSection title={t('workload.yaml')} isOpen={segment === 'yaml'}>
+      <FoldedSection title={t('workload.yaml')}>
         <YamlSnippet text={toYaml(workload)} />
       </FoldedSection>
     ),

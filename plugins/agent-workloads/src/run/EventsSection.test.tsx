@@ -4,7 +4,7 @@ import type { RunEvent } from '@agent-workloads/backstage-plugin-agent-workloads
 import { RecordedPortal } from '../../dev/RecordedPortal';
 import { expectNoA11yProblems, renderPages } from '../__testUtils__';
 
-const EVENTS = '/embedded/agent-workloads-demo/competitor-analysis/events';
+const EVENTS = '/embedded/agent-workloads-demo/competitor-analysis/details';
 const event = (change: Partial<RunEvent>): RunEvent => ({
   at: '2026-11-23T12:02:00Z',
   count: 1,

@@ -358,7 +358,10 @@ describe('WorkloadPage', () => {
   });
 
   it('shows the spec as YAML', async () => {
-    const { container } = await renderPages(`${RUN}/competitor-analysis/yaml`);
+    const { container } = await renderPages(
+      `${RUN}/competitor-analysis/details`,
+    );
+    await userEvent.click(await screen.findByText('YAML'));
     await waitFor(() =>
       expect(container).toHaveTextContent('kind: AgentWorkload'),
     );

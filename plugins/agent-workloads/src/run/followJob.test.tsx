@@ -89,23 +89,20 @@ it('stays with a log that somebody searches', async () => {
   await expectLog('log of build in main');
 });
 
-it.each(['overview', 'logs'])(
-  'opens %s on the last main step, not on the exit handler',
-  async tab => {
-    mockSteps(
-      { copy: 'Succeeded', notify: 'Succeeded' },
-      {
-        copy: { finishedAt: '2027-01-01T10:00:00Z' },
-        notify: {
-          name: 'deploy-1.onExit[0].notify',
-          finishedAt: '2027-01-01T10:01:00Z',
-        },
+it('opens the overview on the last main step, not on the exit handler', async () => {
+  mockSteps(
+    { copy: 'Succeeded', notify: 'Succeeded' },
+    {
+      copy: { finishedAt: '2027-01-01T10:00:00Z' },
+      notify: {
+        name: 'deploy-1.onExit[0].notify',
+        finishedAt: '2027-01-01T10:01:00Z',
       },
-    );
-    await renderJob(tab);
-    expect(await screen.findByText('log of copy in main')).toBeVisible();
-  },
-);
+    },
+  );
+  await renderJob('overview');
+  expect(await screen.findByText('log of copy in main')).toBeVisible();
+});
 
 it('lists a step before those that depend on it', async () => {
   mockSteps(

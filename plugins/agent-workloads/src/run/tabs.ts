@@ -8,17 +8,9 @@ import { isStepActive, listStepsWithLogs } from './logs/logSteps';
 const TABS = ['overview', 'gate', 'artifacts', 'details'] as const;
 export type RunTab = (typeof TABS)[number];
 
-/** The parts of Details. Each was a tab once, and its URL still works. */
-const DETAILS_PARTS = ['timeline', 'events', 'yaml'] as const;
-
-/** The tab that the last segment of a URL names, if any. */
-export function parseTab(segment: string | undefined): RunTab | undefined {
-  // Logs had their own tab, and people have shared links to its lines.
-  if (segment === 'logs') return 'overview';
-  return DETAILS_PARTS.some(part => part === segment)
-    ? 'details'
-    : TABS.find(tab => tab === segment);
-}
+/** The tab that the last segment of a URL names, if any. The timeline is a part of Details. */
+export const parseTab = (segment: string | undefined): RunTab | undefined =>
+  segment === 'timeline' ? 'details' : TABS.find(tab => tab === segment);
 
 /** The tab for a URL that names none. */
 export function getDefaultTab(

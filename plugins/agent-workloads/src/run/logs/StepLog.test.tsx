@@ -59,7 +59,7 @@ it('shows the log of the step that ended the run, with readable JSON', async () 
     },
     [{ effect: 'EndedRun', nodeIds: ['broken'] }],
   );
-  await renderPages(`${RUN}/logs`);
+  await renderPages(`${RUN}/overview`);
   expect(await screen.findByText('no answer')).toBeInTheDocument();
   expect(await log()).toHaveTextContent(/start.*12:00 ERROR no answer code=7/);
   await expectNoA11yProblems(screen.getByRole('tabpanel'));
@@ -70,7 +70,7 @@ it('says who can read a log, without offering to search or download it', async (
     yield '';
     throw new ApiError(403, 'Only group:default/platform can read these logs');
   });
-  await renderPages(`${RUN}/logs`);
+  await renderPages(`${RUN}/overview`);
   const refusal = await screen.findByText('Only can read these logs');
   expect(within(refusal).getByRole('link')).toHaveAttribute(
     'href',
@@ -83,7 +83,7 @@ it('says who can read a log, without offering to search or download it', async (
 it('opens a step that ran after another tab loaded the steps', async () => {
   const logs = { propose: 'proposed\n', pay: 'paid\n' };
   mockLogs([aStep('propose')], logs);
-  await renderPages(`${RUN}/logs`);
+  await renderPages(`${RUN}/overview`);
   await screen.findByText('proposed');
   await userEvent.click(screen.getByRole('tab', { name: 'Outputs' }));
   await waitFor(() => expect(screen.queryByRole('log')).toBeNull());
@@ -98,7 +98,7 @@ it('finds text, and counts the lines with it', async () => {
   mockLogs([aStep('talks')], {
     talks: 'a page\nnothing\nanother PAGE\n\x1b[31mfatal\x1b[0m: full\n',
   });
-  await renderPages(`${RUN}/logs`);
+  await renderPages(`${RUN}/overview`);
   await screen.findByText('a page');
   await userEvent.type(
     screen.getByRole('textbox', { name: 'Search the log' }),
@@ -151,7 +151,7 @@ it('lets people choose the step and the try', async () => {
     first: 'from the first try\n',
     second: 'from the second try\n',
   });
-  await renderPages(`${RUN}/logs`);
+  await renderPages(`${RUN}/overview`);
   expect(await screen.findByText('from the second try')).toBeInTheDocument();
   await userEvent.selectOptions(
     screen.getByRole('combobox', { name: 'Try' }),
@@ -171,7 +171,7 @@ it('follows a step at work, and does not load its log again when it ends', async
       write = resolve;
     });
   });
-  const { api, signals } = await renderPages(`${RUN}/logs`);
+  const { api, signals } = await renderPages(`${RUN}/overview`);
   expect(await screen.findByText('first')).toBeInTheDocument();
   expect(screen.getByRole('button', { name: 'Pause' })).toBeInTheDocument();
   const nodes = [aStep('works')];
@@ -195,7 +195,7 @@ it('links to a line of one attempt, try and container', async () => {
   const read = mockLogs([aStep('dom', { tries, title: 'Extract prices' })], {
     first: 'one\ntwo\nthree\n',
   });
-  await renderPages(`${RUN}/logs?node=dom&try=first&container=wait&line=2`);
+  await renderPages(`${RUN}/overview?node=dom&try=first&container=wait&line=2`);
   const view = within(
     await screen.findByRole('log', { name: 'Log of Extract prices' }),
   );
@@ -226,7 +226,7 @@ it('says who can allow a call that Kubernetes denied', async () => {
     },
     [{ effect: 'EndedRun', nodeIds: ['scale'] }],
   );
-  await renderPages(`${RUN}/logs`);
+  await renderPages(`${RUN}/overview`);
   expect(
     await screen.findByText(
       /ServiceAccount deployer may not list pods. Ask a cluster administrator/,
@@ -242,7 +242,7 @@ it('opens a huge stored log at its end with one request, and numbers its lines o
         : ['one\ntwo\nthe end\n'];
     },
   );
-  await renderPages(`${RUN}/logs`);
+  await renderPages(`${RUN}/overview`);
   await screen.findByText(/^Showing the last 1 lines/);
   expect(within(await log()).queryByRole('link')).not.toBeInTheDocument();
   expect(read).toHaveBeenCalledTimes(1);
@@ -258,7 +258,7 @@ it('shows the end of a pod’s huge log without numbers, because they would be w
   ) {
     yield tail ? 'the end\n' : `${'x'.repeat(20_000_000)}\nthe end\n`;
   });
-  await renderPages(`${RUN}/logs`);
+  await renderPages(`${RUN}/overview`);
   await waitFor(async () => expect(await log()).toHaveTextContent(/^the end$/));
   expect(within(await log()).queryByRole('link')).not.toBeInTheDocument();
   await userEvent.click(
@@ -278,7 +278,7 @@ it('says which lines a search covered, and leads through the rest @exhaustive', 
     mockLogs([aStep('talks')], {
       talks: `${'.\n'.repeat(1243)}corrupt\n${'.\n'.repeat(148_756)}`,
     });
-    await renderPages(`${RUN}/logs`);
+    await renderPages(`${RUN}/overview`);
     await screen.findByText(/^Showing lines 49,901 to 150,000/);
     await userEvent.click(screen.getByLabelText('Search the log'));
     await userEvent.paste('corrupt');
@@ -298,7 +298,7 @@ it('says which lines a search covered, and leads through the rest @exhaustive', 
 
 it('says why there is no log', async () => {
   mockLogs([aStep('lost')], {});
-  await renderPages(`${RUN}/logs`);
+  await renderPages(`${RUN}/overview`);
   expect(await screen.findByText('no log of lost')).toBeInTheDocument();
   expect(screen.getByRole('button', { name: 'Try again' })).toBeEnabled();
 });
