@@ -1,10 +1,4 @@
-import {
-  addAmounts,
-  formatMoney,
-  type Money,
-  numberNames,
-  totalsOf,
-} from './amounts';
+import { addAmounts, formatMoney, type Money } from './amounts';
 
 const eur = (amount: unknown) => ({ amount, currency: 'EUR' });
 const sumsOf = (parameters: readonly object[]) => {
@@ -99,18 +93,4 @@ it.each<[Money, string, string]>([
   ],
 ])('says %j in %s as %s', (money, locale, words) => {
   expect(formatMoney(money, locale)).toBe(words);
-});
-
-it('gives programs with the old functions the same sums', () => {
-  const actions = [eur(20), eur('9000.50'), { port: 8080 }].map(
-    (parameters, place) => ({ id: String(place), title: 'Pay', parameters }),
-  );
-  expect(totalsOf(actions, numberNames(actions))).toEqual([
-    {
-      name: 'amount',
-      sum: '9020.5 EUR',
-      parts: [{ value: 9020.5, unit: 'EUR' }],
-    },
-  ]);
-  expect(numberNames(actions.slice(2))).toEqual([]);
 });

@@ -15,11 +15,6 @@ export const VERSION = 'v1alpha1';
 export const API_VERSION = `${GROUP}/${VERSION}`;
 /** The Kubernetes `kind` of a workload resource, `AgentWorkload`. @public */
 export const KIND = 'AgentWorkload';
-/**
- * The plural name of the AgentWorkload resource, `agentworkloads`, as used in Kubernetes API paths and RBAC rules.
- * @public
- */
-export const PLURAL = 'agentworkloads';
 /** The Kubernetes `kind` of the resource that launches workloads at set times, `AgentWorkloadSchedule`. @public */
 export const SCHEDULE_KIND = 'AgentWorkloadSchedule';
 

@@ -51,20 +51,6 @@ export const SHOWN_STATES = [
 export type ShownState = (typeof SHOWN_STATES)[number];
 
 /**
- * Maps each value of a workload's `status.phase` to the phases that can follow it, for example `Running` to
- * `Suspended`, `Completed` and `Failed`. Phases can be skipped, because the controller may not observe each one.
- * `Pending` after `Completed` or `Failed` starts a rerun.
- * @public
- */
-export const MAY_FOLLOW = {
-  Pending: ['Running', 'Suspended', 'Completed', 'Failed'],
-  Running: ['Suspended', 'Completed', 'Failed'],
-  Suspended: ['Running', 'Completed', 'Failed'],
-  Completed: ['Pending'],
-  Failed: ['Pending'],
-} as const satisfies Record<Phase, readonly Phase[]>;
-
-/**
  * The state of a step at which a run waits for approval: `Waiting`, `Approved`, `Answered` (people supplied the
  * values that it asked for), `Rejected`, `TimedOut`, `Bypassed` (ended outside Backstage) or `Cancelled` (the run
  * ended first).

@@ -75,12 +75,6 @@ export interface ListOptions {
   labelSelector?: string;
 }
 
-/** Objects, and the resourceVersion at which they were read. */
-export interface ObjectList {
-  items: KubeObject[];
-  resourceVersion: string;
-}
-
 /** The deletion fails if a precondition is wrong. */
 export interface DeleteOptions {
   preconditions?: { uid?: string; resourceVersion?: string };

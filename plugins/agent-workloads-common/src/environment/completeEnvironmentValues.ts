@@ -36,14 +36,6 @@ import { TEMPLATE_VERSION } from './templateVersion.generated';
 export const NO_PIPELINE = 'none';
 
 /**
- * A service that can be installed in a pipeline environment: S3 storage, PostgreSQL, a headless browser
- * (`browserless`), a model gateway (`litellm`) or Open Policy Agent.
- * @public
- */
-export type EnvironmentService =
-  's3' | 'postgres' | 'browserless' | 'litellm' | 'opa';
-
-/**
  * The settings of an environment (a namespace that is set up to run pipelines), such as its owner, S3 bucket and
  * quotas. The `pipeline-environment` software template renders its Kubernetes manifests from them. The README in
  * `templates/pipeline-environment` has examples.

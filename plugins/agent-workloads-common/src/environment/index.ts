@@ -1,11 +1,8 @@
-import { TEMPLATE_VERSION } from './templateVersion.generated';
-
 export { CHANGE_PIPELINE, type ChangeEnvironmentValues } from './changeValues';
 export {
   completeEnvironmentValues,
   ENVIRONMENT_IMAGES,
   NO_PIPELINE,
-  type EnvironmentService,
   type EnvironmentValues,
 } from './completeEnvironmentValues';
 export * from './buildPlatformFields';
@@ -28,9 +25,3 @@ export type { PlatformValues } from './platformValues';
 /** @internal */
 export { PLATFORM_KEYS } from './platformValues';
 export { isInNoProxy } from './noProxy';
-/**
- * A hash of the template files from which a pipeline environment's manifests are rendered. It is an alias of
- * {@link TEMPLATE_VERSION}, kept for compatibility with earlier releases.
- * @public
- */
-export const PREPARE_JOB = TEMPLATE_VERSION;

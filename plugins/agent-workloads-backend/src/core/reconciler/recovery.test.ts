@@ -1,7 +1,7 @@
 import {
   ANNOTATIONS,
-  MAY_FOLLOW,
   PHASES,
+  type Phase,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { anEnvironment, type RunStage } from '../../testUtils';
 import {
@@ -125,6 +125,14 @@ function randomFrom(seed: number): () => number {
   };
 }
 
+/** Phases can be skipped, because the controller may not observe each one. `Pending` after an end starts a rerun. */
+const MAY_FOLLOW: Record<Phase, readonly Phase[]> = {
+  Pending: ['Running', 'Suspended', 'Completed', 'Failed'],
+  Running: ['Suspended', 'Completed', 'Failed'],
+  Suspended: ['Running', 'Completed', 'Failed'],
+  Completed: ['Pending'],
+  Failed: ['Pending'],
+};
 const LEGAL_MOVES = new Set(
   PHASES.flatMap(from => MAY_FOLLOW[from].map(to => `${from} → ${to}`)),
 );

@@ -6,7 +6,6 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Connection } from '../pipeline/connected/Connection';
 import { sha256Hex } from '../digest';
-import type { CronWorkflow } from '../argo/cronWorkflow';
 import type { ArgoNode, Workflow } from '../argo/types';
 import { getEffectiveSpec } from '../argo/effectiveSpec';
 import { readNodes } from '../argo/nodes/nodes';
@@ -79,15 +78,6 @@ export function isShownRun(
     (hasSuspendTemplate(workflow) &&
       listGateNodes(workflow, connection)?.length !== 0)
   );
-}
-
-/** True if `showAllRuns` applies to its runs. */
-export function isShownCronWorkflow(
-  { metadata, spec }: CronWorkflow,
-  connection: Connection,
-): boolean {
-  const names = [metadata.name, spec?.workflowSpec?.workflowTemplateRef?.name];
-  return showsRunsOf(names, connection);
 }
 
 /** True if `showAllRuns` is set, and `excludedRuns` matches none of these names of templates or CronWorkflows. */
