@@ -217,7 +217,7 @@ it.each([
   {
     code: 403,
     message: 'pods "x" is forbidden',
-    says: /agent-workloads-portal-environment .* "get" on "pods\/log"/,
+    says: /allowed to do this \(reading the log of pod/,
   },
   {
     code: 400,

@@ -64,11 +64,11 @@ it('leaves out older objects of the same name', async () => {
   expect(await listEvents(http, 'demo', about, signal)).toHaveLength(1);
 });
 
-it('names the role that lacks the right', async () => {
+it('says that the backend lacks the permission', async () => {
   const request = () =>
     Promise.reject(new KubeApiError({ statusCode: 403, status: {} }));
   const http = { request } as unknown as KubeHttp;
   await expect(listEvents(http, 'demo', pods(1), signal)).rejects.toThrow(
-    /agent-workloads-portal-environment .* "list" on "events"/,
+    "isn't allowed to do this (reading events in demo)",
   );
 });

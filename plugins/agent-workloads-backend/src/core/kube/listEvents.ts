@@ -1,9 +1,8 @@
 import type { KubeEvent } from '../domain/argo/pods/KubeEvent';
 import type { EventTarget } from './storedObjects';
-import { hasStatus, translateError } from './errors';
+import { translateError } from './errors';
 import type { KubeHttp } from './KubeHttp';
 import { KINDS, buildResourcePath } from './kinds';
-import { createRbacError } from './createRbacError';
 
 type List = (query: Record<string, string | undefined>) => Promise<EventList>;
 
@@ -12,10 +11,6 @@ interface EventList {
   metadata?: { continue?: string; remainingItemCount?: number };
 }
 
-const REQUIRED_PERMISSION = {
-  operation: 'read events',
-  needs: '"list" on "events"',
-};
 const PAGE_SIZE = 500;
 /** Of the whole namespace. */
 const MAX_EVENTS = 10_000;
@@ -50,8 +45,6 @@ export async function listEvents(
     );
     return pages.flatMap(({ items }) => items);
   } catch (error) {
-    if (hasStatus(error, 403))
-      throw createRbacError(REQUIRED_PERMISSION, namespace, error);
     throw translateError(error, `reading events in ${namespace}`);
   }
 }
