@@ -177,7 +177,7 @@ describe.each([
       folder.setContent({ 'gate.rego': OLD });
       const { holds } = await upgrade('', { file });
       const held = await open(holds, {
-        confirmedRevision: computePolicyRevision(OLD),
+        confirmedRevision: computePolicyRevision(CORRECTED),
       });
       folder.setContent({ 'gate.rego': EDITED });
       expect(await evaluate(held)).toMatchObject({
