@@ -178,28 +178,25 @@ asyncio.run(main())`),
   expect((await approver.client.getApproval(id)).isStopped).toBe(true);
 });
 
-test('run_if_approved resumes a request without a kind, step or mode, and repeats it at no step', async ({
+test('run_if_approved resumes a request without a step or mode, and repeats it at no step', async ({
   start,
   approver,
   folder,
 }) => {
-  const program = (setup: string, options: string) =>
+  const program = (options: string) =>
     python(`
 import approved_call
-${setup}
 async def pay(arguments):
     print("Paid")
 for step in (1, 2):
     asyncio.run(approved_call.run_if_approved("job", "pay", {"order": 1}, {}, pay, ${options}))`);
-  const withoutKind = `ask = approved_call.ask_approval_async
-approved_call.ask_approval_async = lambda title, actions, **more: ask(title, actions=[{k: v for k, v in actions[0].items() if k != "kind"}], **more)`;
   const env = { APPROVED_CALLS_DB: join(folder, 'calls.db') };
-  const crashed = start('python3', program(withoutKind, ''), env);
+  const crashed = start('python3', program(''), env);
   const [id = ''] = await crashed.waitForRequests(1);
   crashed.kill('SIGKILL');
   await approver.decide(id, { decision: 'approve' });
   const options = 'step=step, mode="PolicyThenManual", destructive=False';
-  const resumed = start('python3', program('', options), env);
+  const resumed = start('python3', program(options), env);
   expect(await resumed.exit, resumed.stderr).toBe(0);
   expect(resumed.stdout).toBe('Paid\n');
 });

@@ -261,7 +261,7 @@ test('the OpenAI recipe awaits an async tool, and reports a failing one', async 
 for (const recipe of ['openai_agent.py', 'langgraph_agent.py'])
   for (const [what, field, ok] of [
     ['runs its own kind', '$&', true],
-    ['runs an approval from before it named kinds', '', true],
+    ['refuses an action without a kind', '', false],
     ['refuses another kind', '"kind": "lookup",', false],
   ] as const)
     test(`${recipe} ${what}`, async ({ folder }) => {
@@ -282,12 +282,13 @@ async def fail(state):
 
 builder = StateGraph(State)
 for id, after in [("T-1", fail), ("T-2", pay), ("T-3", review)]:
-    action = {"id": id, "title": id, "parameters": {"customer": id, "amount": 20}}
+    action = {"id": id, "kind": id, "title": id, "parameters": {"customer": id, "amount": 20}}
     builder.add_node(id, lambda state, action=action: {"refunds": interrupt([action])})
     builder.add_node(after).add_edge("__start__", id).add_edge(id, after.__name__)
 graph = builder.compile(checkpointer=InMemorySaver())`;
   const { act, code, done } = await runRecipe(folder, 'langgraph_agent.py', [
     [/^graph = .*/m, graph],
+    [/^nodes = .*/m, 'nodes = {id: id for id in ("T-1", "T-2", "T-3")}'],
   ]);
   expect(payments(act)).toEqual(['Paid 20 EUR to T-2']);
   expect(done).toEqual([

@@ -1,4 +1,4 @@
-import { execFile } from 'node:child_process';
+import { execFile, spawn } from 'node:child_process';
 import fs from 'node:fs';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
@@ -25,16 +25,17 @@ export async function runSteps(
     fs.writeFileSync(join(root, 'in', name), JSON.stringify(value));
   const read = (name: string) =>
     JSON.parse(fs.readFileSync(join(root, 'out', name), 'utf8'));
+  const shared = {
+    PATH: process.env.PATH,
+    AGENT_DIR: root,
+    WORK_DIR: join(root, 'out'),
+    DIFF_FILE: join(root, 'out/evidence/change.diff'),
+    SANDBOX_SOCKET: join(root, 'out/sandbox.sock'),
+    BRANCH_PREFIX: scratch.prefix,
+  };
   const runStep = async (name: string, variables: Environment = {}) => {
     signal.throwIfAborted();
-    const env = {
-      ...variables,
-      PATH: process.env.PATH,
-      AGENT_DIR: root,
-      WORK_DIR: join(root, 'out'),
-      DIFF_FILE: join(root, 'out/evidence/change.diff'),
-      BRANCH_PREFIX: scratch.prefix,
-    };
+    const env = { ...variables, ...shared };
     // It isn't aborted, because its push could then arrive after the cleanup.
     await promisify(execFile)(process.execPath, [MAIN, name], { env }).catch(
       ({ stderr }) => {
@@ -59,7 +60,11 @@ export async function runSteps(
   });
   await runStep('inspect', options.environment);
   await runStep('checkout', options.environment);
-  await runStep('change');
+  const sandbox = spawn(process.execPath, [MAIN, 'sandbox'], {
+    env: shared,
+    stdio: 'ignore',
+  });
+  await runStep('change').finally(() => sandbox.kill());
   await runStep('propose');
   const { actions } = read('proposal.json');
   for (const warning of actions[0].evidence.warnings ?? [])

@@ -55,10 +55,10 @@ async def propose():
 async def resume(action: dict):
     """Continues the graph at the node that proposed the action. The graph knows only this action."""
     config = {"configurable": {"thread_id": f"act-{action['id']}"}}
-    # Rules approve by kind, so nothing else may choose the node. Earlier versions of this recipe proposed no kind.
-    node = nodes.get(action["kind"]) if "kind" in action else action.get("group", "review")
+    # Rules approve by kind, so nothing else may choose the node.
+    node = nodes.get(action.get("kind"))
     if not node:
-        raise ValueError(f"Unknown kind {action['kind']}")
+        raise ValueError(f"Unknown kind {action.get('kind')}")
     # A new thread would also run from the start, and call the model again. One that has ended does not.
     await graph.aupdate_state(config, {"refunds": []}, as_node=START)
     await graph.aupdate_state(config, None, as_node=END)

@@ -38,8 +38,8 @@ async def act():
     for action in json.loads((agent / "in/approved.json").read_bytes())["actions"]:
         try:
             name, arguments = action["parameters"]["tool"], json.dumps(action["parameters"]["arguments"])
-            # Rules approve by kind, so no other tool may run. Earlier versions of this recipe proposed no kind.
-            kind = action.get("kind", name)
+            # Rules approve by kind, so no other tool may run.
+            kind = action.get("kind")
             if kind not in tools or kind != name:
                 raise ValueError(f"The kind {kind} is unknown, or is not the tool {name}")
             # The SDK parses the arguments and awaits async tools. By default, it would return an error as a result.

@@ -10,8 +10,8 @@ if [ "$1" = propose ]; then
         destructive: false, parameters: {item, amount: 100}
       })}' >"$AGENT_DIR/out/proposal.json"
 else
-  # Rules approve by kind, so no other kind may order. Earlier versions of this script proposed no kind.
-  check='.actions | map(.ok = ((.kind // "order") == "order"))'
+  # Rules approve by kind, so no other kind may order.
+  check='.actions | map(.ok = (.kind == "order"))'
   jq -r "$check"' | .[] | select(.ok).parameters | "Ordered \(.amount) \(.item)"' "$AGENT_DIR/in/approved.json"
   jq "$check"' | {done: map({id, ok} + if .ok then {} else {message: "Unknown kind \(.kind)"} end)}' "$AGENT_DIR/in/approved.json" >"$AGENT_DIR/out/result.json"
 fi

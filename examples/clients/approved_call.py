@@ -9,7 +9,7 @@ import uuid
 from collections.abc import Awaitable, Callable
 from typing import Any
 
-from ask_approval import Approval, ApprovalError, ask_approval_async
+from ask_approval import Approval, ask_approval_async
 
 STARTED = "This call has already started, and its outcome is unknown. Do not repeat it."
 
@@ -36,14 +36,7 @@ async def _ask(title: str, action: dict[str, Any], mode: str | None, destructive
     mode, destructive = remember(["options", fields["key"]], [mode, destructive])
     with_kind = {**action, "kind": action["title"]}
     marked = with_kind if destructive is None else {**with_kind, "destructive": destructive}
-    for content in ({"actions": [marked], **({"mode": mode} if mode else {})}, {"actions": [with_kind]}):
-        try:
-            return await ask_approval_async(title, **content, **fields)
-        except ApprovalError as error:
-            if error.status != 409:
-                raise
-    # Earlier versions of this file asked without options, and at first without a kind.
-    return await ask_approval_async(title, actions=[action], **fields)
+    return await ask_approval_async(title, actions=[marked], **({"mode": mode} if mode else {}), **fields)
 
 
 async def run_if_approved(

@@ -157,8 +157,8 @@ spec:
         source: |
           const fs = require('fs');
           const { actions, answers } = JSON.parse(fs.readFileSync(`${process.env.AGENT_DIR}/in/approved.json`));
-          // Rules approve by kind, so no other kind may pay. Earlier versions of this agent proposed no kind.
-          const done = actions.map(({ id, kind = 'refund', parameters }) => {
+          // Rules approve by kind, so no other kind may pay.
+          const done = actions.map(({ id, kind, parameters }) => {
             if (kind !== 'refund') return { id, ok: false, message: `Unknown kind ${kind}` };
             // The id makes repeats safe.
             const more = answers?.voucher ? ' and a voucher' : '';

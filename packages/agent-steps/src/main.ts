@@ -91,10 +91,9 @@ async function main(): Promise<void> {
       )}> --work <folder>; got ${JSON.stringify(name)}`,
     );
   }
-  // The pipelines of older environments pass them in a variable.
-  const { CA_FILE = '', CA_CERTIFICATES } = process.env;
+  const { CA_FILE = '' } = process.env;
   trustCertificates(
-    existsSync(CA_FILE) ? readFileSync(CA_FILE, 'utf8') : CA_CERTIFICATES,
+    existsSync(CA_FILE) ? readFileSync(CA_FILE, 'utf8') : undefined,
     'ca.crt of the ConfigMap agent-workloads-ca',
   );
   trustCertificates(

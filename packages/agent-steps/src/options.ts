@@ -282,7 +282,6 @@ export const screenshotOptions = z.object({
 });
 export type ScreenshotOptions = z.infer<typeof screenshotOptions>;
 
-/** Pipelines of earlier versions run these steps too, so every variable that they don't set must be optional. */
 export const domOptions = z.object({
   ...run,
   ...proposal,

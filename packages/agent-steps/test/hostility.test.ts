@@ -340,6 +340,9 @@ describe('hostile artifacts', () => {
         pagesFailed: 0,
         confidence: { value: '0.90', terms: [], penalties: [] },
         listings: [{ name: 'Tent', site: good.seed, url: good.url }],
+        shops: [],
+        pagesWithoutRow: [],
+        warnings: [],
         pages: [],
       }),
     );

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { gunzipSync } from 'node:zlib';
 import { z } from 'zod';
 import { agentPath, type Environment } from './environment';
-import { readOptionalJson, readRequest } from './files';
+import { readOptionalJson } from './files';
 import { ACTION_ID } from './pullRequest/ApprovedChange';
 
 const parameters = z.record(z.string(), z.unknown());
@@ -62,18 +62,10 @@ export async function readReviews(environment: Environment): Promise<Reviews> {
       },
     };
   }
-  if (all) return all;
-  const { attempt } = await readRequest(environment);
-  const gaps =
-    attempt > (last ? 2 : 1)
-      ? [
-          'Reviews of earlier attempts may be missing, because this environment has an older pipeline. Its owner can update it with "Change this environment".',
-        ]
-      : [];
-  return { comments: [], edited: {}, ...last, gaps };
+  return all ?? last ?? { comments: [], edited: {}, gaps: [] };
 }
 
-/** Undefined unless the last attempt was sent back. The pipelines of older environments get nothing else. */
+/** Undefined unless the last attempt was sent back. */
 async function readLastRound(
   environment: Environment,
 ): Promise<Reviews | undefined> {

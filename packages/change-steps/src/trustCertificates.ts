@@ -8,7 +8,6 @@ import { StepError } from './StepError';
 /** Trusts a company's certificate authorities in this process. Returns the variables that do so for Git and agents. */
 export function trustCertificates(environment: Environment): Environment {
   const { CA_FILE: mounted = '', CA_CERTIFICATES } = environment;
-  // The pipelines of older environments pass them in a variable.
   const pem = (
     existsSync(mounted) ? readFileSync(mounted, 'utf8') : CA_CERTIFICATES
   )?.trim();

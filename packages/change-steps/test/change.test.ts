@@ -24,7 +24,6 @@ describe('the change of a command', () => {
 
     expect(s.applyPatch()).toContain('R100\told.txt\tgröße 日本.txt');
     expect(s.git('write-tree')).toBe(s.read('tree').trim());
-    expect(s.diff).toBe(s.read('propose/out/change.patch', 'latin1'));
     expect(s.proposal.actions[0].parameters).toEqual({
       title: 'Upgrade the shop',
       description: 'The old version is unsupported.',
@@ -49,7 +48,6 @@ describe('the change of a command', () => {
     });
     await s.run('touch *; echo new > ignored.log');
     expect(s.proposal).toEqual({ summary: 'Nothing to change', actions: [] });
-    expect(s.read('propose/out/change.patch')).toBe('');
   });
 
   it("follows the repository's line endings, but shows text as text", async () => {
@@ -97,10 +95,12 @@ describe('the change of a command', () => {
     );
   });
 
-  it('runs without a sandbox in an older environment', async () => {
+  it('runs nothing in a pipeline without a sandbox', async () => {
     const s = new Scenario();
-    await s.run('echo two >> a.txt', { SANDBOX_SOCKET: '' });
-    expect(s.applyPatch()).toEqual(['M\ta.txt']);
+    await expect(
+      s.run(`touch ${s.root}/ran`, { SANDBOX_SOCKET: '' }),
+    ).rejects.toThrow(/no sandbox.*update it/);
+    expect(() => s.read('ran')).toThrow('ENOENT');
   });
 
   it('says that the sandbox was lost', async () => {

@@ -317,7 +317,7 @@ it('applies only the diff that the gate showed, and only in the folder', async (
   const { propose, pulls } = await createRepository('bound');
   const { s, action, approve } = await propose('echo 1 > x');
   const { evidence } = action;
-  action.evidence = undefined;
+  action.evidence = { sha256: '0'.repeat(64) };
   await expect(approve()).rejects.toThrow(/SHA-256 differs/);
 
   const outside = s.diff.replaceAll('api/x', 'web/x');

@@ -64,7 +64,6 @@ it('names what it lacks', async () => {
   const s = new Scenario();
   s.request = { attempt: 2 };
   await s.run('echo two >> a.txt');
-  expect(s.proposal.summary).toContain('has an older pipeline');
   approve(s, { gzip: undefined }, ['A review is gone.']);
   await s.run('echo 2 >> a.txt');
   expect(s.proposal.summary).toMatch(

@@ -21,7 +21,7 @@ export function readApproval(
   });
 }
 
-/** The id that all runs of a schedule share. Pipelines of earlier versions don't mount the request. */
+/** The id that all runs of a schedule share. Undefined if the step has no request, as in a Workflow that Backstage didn't launch. */
 export async function readSeries(
   agentFolder: string,
 ): Promise<string | undefined> {

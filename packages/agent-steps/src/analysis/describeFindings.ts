@@ -20,9 +20,7 @@ export function describeFindings(facts: FactsFile): string {
   const verdicts = rows.map(row => comparePrices(row).kind);
   const compared = verdicts.filter(kind => kind !== 'not-compared').length;
   const differing = verdicts.filter(kind => kind === 'cheaper').length;
-  const misses =
-    facts.pagesWithoutRow?.filter(({ isMiss }) => isMiss).length ??
-    facts.pagesFailed;
+  const misses = facts.pagesWithoutRow.filter(({ isMiss }) => isMiss).length;
   const doubts = listDoubtful(facts).length;
   const fromModel = listings.filter(({ source }) => source === 'model').length;
   const matches = rows.filter(({ matchedByModel }) => matchedByModel).length;

@@ -7,7 +7,7 @@ const MAX_TEXT = 1000;
 
 /** Explains why no page gave anything to propose. */
 export function explainNothingFound(
-  { pagesWithoutRow = [], warnings = [] }: FactsFile,
+  { pagesWithoutRow, warnings }: FactsFile,
   maxCaptures: number | undefined,
 ): NothingFound {
   return {

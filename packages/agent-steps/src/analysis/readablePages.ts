@@ -62,7 +62,7 @@ function isReadable(page: FactsPage): page is ReadablePage {
 /** The requested pages that the run hasn't seen. A dead link is among them, but it is no miss. */
 export function listUnreadPages(facts: FactsFile): PageWithoutRow[] {
   const read = new Set(facts.pages.filter(isReadable).map(({ url }) => url));
-  return (facts.pagesWithoutRow ?? []).filter(({ url }) => !read.has(url));
+  return facts.pagesWithoutRow.filter(({ url }) => !read.has(url));
 }
 
 /** A site without prices is as complete as the share of its pages that were read. */

@@ -11,7 +11,7 @@ export function withoutPlans(facts: FactsFile): FactsFile {
   if (!facts.keepsText) return facts;
   const listings = facts.listings.filter(listing => !isPlan(listing));
   const selling = new Set(listings.map(shopUrl));
-  const shops = facts.shops?.filter(
+  const shops = facts.shops.filter(
     ({ url, isComplete }) => selling.has(url) || !isComplete,
   );
   return { ...facts, listings, shops };

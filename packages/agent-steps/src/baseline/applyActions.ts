@@ -11,7 +11,7 @@ import { buildNotification, type Notification } from './notification';
 
 /** The content of `result.json`. */
 export interface ActionResults {
-  done: Array<{ id: string; ok: boolean; message: string; recorded?: boolean }>;
+  done: Array<{ id: string; ok: boolean; message: string }>;
   notification?: Notification;
 }
 
@@ -25,8 +25,7 @@ export function applyActions(
   run: ApprovedRun,
   earlier: EarlierBaselines,
 ): { result: ActionResults; baseline?: Baseline } {
-  // Earlier versions proposed no kind.
-  const approved = new Map(actions.map(one => [one.kind ?? one.id, one]));
+  const approved = new Map(actions.map(one => [one.kind, one]));
   const messages = new Map<string, string>();
   const [previous] = earlier.baselines;
   const { isSuperseded } = earlier;
@@ -68,7 +67,7 @@ export function applyActions(
     messages.set(ACTIONS.notifyText, NOTIFIED);
   }
 
-  const done = actions.map(({ id, kind = id }) => {
+  const done = actions.map(({ id, kind }) => {
     if (!Object.values<string>(ACTIONS).includes(kind))
       return { id, ok: false, message: `Not run: unknown kind "${kind}".` };
     const message = approved.get(kind)?.id === id && messages.get(kind);
@@ -79,12 +78,4 @@ export function applyActions(
     return { id, ok: false, message: reason };
   });
   return { result: { done, notification }, baseline };
-}
-
-/** For a run that passed its gate with the proposal of an earlier version, whose actions were only recorded. */
-export function recordActions(actions: Approval['actions']): ActionResults {
-  const message = 'Only recorded, because an earlier version proposed it.';
-  return {
-    done: actions.map(({ id }) => ({ id, ok: true, recorded: true, message })),
-  };
 }

@@ -70,7 +70,6 @@ beforeEach(async () => {
 
 it.each([
   [{ id: 'any' }, true],
-  [{ kind: undefined }, true],
   [{ kind: 'look-around' }, false],
   [{ kind: ACTIONS.remove }, false],
 ])('chooses by kind whether %j publishes', async (change, isPublished) => {

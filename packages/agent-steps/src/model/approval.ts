@@ -7,7 +7,7 @@ const approvalSchema = z.object({
   actions: z.array(
     z.object({
       id: z.string(),
-      kind: z.string().optional(),
+      kind: z.string(),
       title: z.string(),
       description: z.string().optional(),
       destructive: z.boolean().optional(),

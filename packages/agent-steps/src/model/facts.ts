@@ -6,7 +6,7 @@ import { textChangesSchema } from './textChanges';
 export const pageContentSchema = z.object({
   /** For the model. Its tables and order may be guessed from the layout. */
   markdown: z.string(),
-  /** For comparisons: Markdown in document order, without such guesses. Missing in facts of earlier versions. */
+  /** For comparisons: Markdown in document order, without such guesses. Default: `markdown`. */
   text: z.string().optional(),
   /** The title and address of each frame. Their content is not read. */
   frames: z.array(z.string()).optional(),
@@ -25,7 +25,7 @@ export const factsPageSchema = z.object({
   fetchedAt: z.string(),
   truncated: z.boolean(),
   facts: pageFactsSchema.optional(),
-  /** Only in a site analysis. Missing if the page couldn't be read, and in facts of earlier versions. */
+  /** Only in a site analysis. Missing if the page couldn't be read. */
   content: pageContentSchema.optional(),
   /** The pages of its site that it links to. Only with `analyze_site`, and missing if they aren't all known. */
   links: z.array(z.string()).optional(),
@@ -55,7 +55,7 @@ export const listingSchema = offerSchema.omit({ link: true }).extend({
   settledDoubt: z.string().optional(),
   /** The model considers listings with the same number to be the same product. */
   modelMatch: z.number().optional(),
-  /** Only in facts of earlier versions: the price in the text, if it differed from `price`. */
+  /** Only in baselines of earlier versions: the price in the text, if it differed from `price`. */
   textPrice: z.number().optional(),
 });
 export type Listing = z.infer<typeof listingSchema>;
@@ -120,7 +120,7 @@ export const modelReadingSchema = z.object({
 });
 export type ModelReading = z.infer<typeof modelReadingSchema>;
 
-/** The `facts` artifact. A run that waited during an upgrade has none of the optional fields. */
+/** The `facts` artifact. */
 export const factsFileSchema = z.object({
   version: z.literal(1),
   pagesTotal: z.number(),
@@ -133,16 +133,14 @@ export const factsFileSchema = z.object({
     ),
     penalties: z.array(z.object({ name: z.string(), factor: z.number() })),
   }),
-  /** When the last page was fetched. */
+  /** When the last page was fetched. Missing if none was. */
   observedAt: z.iso.datetime().optional(),
   /** The columns of the table, including shops that gave no listing. */
-  shops: z
-    .array(z.object({ url: z.string(), isComplete: z.boolean() }))
-    .optional(),
+  shops: z.array(z.object({ url: z.string(), isComplete: z.boolean() })),
   listings: z.array(listingSchema),
-  pagesWithoutRow: z.array(pageWithoutRowSchema).optional(),
+  pagesWithoutRow: z.array(pageWithoutRowSchema),
   /** What else is missing from the data, as sentences. */
-  warnings: z.array(z.string()).optional(),
+  warnings: z.array(z.string()),
   /** Missing in the first run of a series. */
   changes: changesSchema.optional(),
   textChanges: textChangesSchema.optional(),
@@ -157,4 +155,4 @@ export const factsFileSchema = z.object({
   maxTextCharacters: z.number().optional(),
 });
 export type FactsFile = z.infer<typeof factsFileSchema>;
-export type Shop = NonNullable<FactsFile['shops']>[number];
+export type Shop = FactsFile['shops'][number];

@@ -88,12 +88,10 @@ export const pageFactsSchema = z.object({
   jsonLdErrors: z.number(),
   /** Every product in the page's markup, recommendations included. */
   products: z.array(productSchema),
-  /** A `product` page without offers is a miss. Steps of earlier versions wrote no kind and no offers. */
-  kind: z
-    .enum(['product', 'category', 'plans', 'bot-check', 'other'])
-    .default('other'),
+  /** A `product` page without offers is a miss. */
+  kind: z.enum(['product', 'category', 'plans', 'bot-check', 'other']),
   /** What the page itself sells, each with a price: one offer on a product page, several on the other kinds. */
-  offers: z.array(offerSchema).default([]),
+  offers: z.array(offerSchema),
   /** On a page of plans: the names of those that visitors can't see. */
   hiddenPlans: z.array(z.string()).optional(),
   /** On a category page: where its list continues. */

@@ -23,7 +23,7 @@ const suggestionSchema = z.object({
 /** Pages that gave no row although they may have a price. Known misses come first. */
 export function choosePages(facts: FactsFile): FactsPage[] {
   const misses = new Set(
-    facts.pagesWithoutRow?.filter(({ isMiss }) => isMiss).map(({ url }) => url),
+    facts.pagesWithoutRow.filter(({ isMiss }) => isMiss).map(({ url }) => url),
   );
   const readable = facts.pages.filter(
     ({ facts: page }) =>

@@ -4,7 +4,7 @@ import { readApproval } from '../adapters/agentInputs';
 import { openBaselines } from '../adapters/openBaselines';
 import { openModel } from '../adapters/openModel';
 import { rasterize } from '../adapters/rasterize';
-import { applyActions, recordActions } from '../baseline/applyActions';
+import { applyActions } from '../baseline/applyActions';
 import { buildPriceHistory, MAX_HISTORY_RUNS } from '../baseline/priceHistory';
 import { capturesFileSchema } from '../model/captures';
 import { factsFileSchema } from '../model/facts';
@@ -81,7 +81,8 @@ async function runActions(
   const { approval, crawl, facts } = inputs;
   const { actions = [] } = approval ?? {};
   const { observedAt } = facts;
-  if (observedAt === undefined) return { result: recordActions(actions) };
+  // No page was fetched, so nothing was proposed.
+  if (observedAt === undefined) return { result: { done: [] } };
   const stores = await openBaselines(options, log);
   const text = await publishText(inputs, stores, folder);
   const earlier = await stores.prices.readBefore(

@@ -58,17 +58,6 @@ it('leaves out the last pages instead of sending scraps of all', async () => {
   );
 });
 
-it('sends the excerpt of a run that waited during an upgrade', async () => {
-  const facts = aSiteAnalysis(['']);
-  const pages = facts.pages.map(page => ({ ...page, content: undefined }));
-  expect((await ask({ ...facts, pages })).sent.page_texts).toMatchObject([
-    {
-      text: expect.stringContaining('We pack'),
-      gaps: 'Only an excerpt was kept.',
-    },
-  ]);
-});
-
 const long = aSiteAnalysis([words(40_000)], 200_000);
 
 it('halves the text until the model accepts it', async () => {

@@ -17,6 +17,9 @@ const facts: FactsFile = {
       url: 'https://shop.example/p',
     },
   ],
+  shops: [],
+  pagesWithoutRow: [],
+  warnings: [],
   pages: [],
 };
 const request = buildRequest(

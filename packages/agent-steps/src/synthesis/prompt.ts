@@ -182,7 +182,7 @@ function digestFacts(facts: FactsFile, share: number): Record<string, unknown> {
     })),
     products_left_out: listings.slice(maxListings).length || undefined,
     pages_with_unknown_prices: facts.pagesWithoutRow
-      ?.filter(({ isMiss }) => isMiss)
+      .filter(({ isMiss }) => isMiss)
       .slice(0, maxEntries)
       .map(({ url, reason }) => ({ page: url, reason })),
     pages: facts.pages

@@ -37,7 +37,7 @@ export function renderEvidence(facts: FactsFile): string {
         // The gate shows the title of the file above the first section.
         ...(first.length > 0 ? ['## Products and prices'] : []),
         ...renderPrices(shown),
-        ...renderPagesWithoutRow(facts.pagesWithoutRow ?? []),
+        ...renderPagesWithoutRow(facts.pagesWithoutRow),
       ];
   const gaps = [
     ...renderUnreadFrames(facts),
@@ -102,7 +102,7 @@ function renderChange(
 }
 
 export function renderPrices(facts: FactsFile): string[] {
-  const { observedAt, warnings = [], modelReading } = facts;
+  const { observedAt, warnings, modelReading } = facts;
   const notes = [
     ...warnings,
     ...(modelReading?.problems ?? []),

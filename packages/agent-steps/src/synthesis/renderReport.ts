@@ -9,7 +9,7 @@ import { shopName, shopUrl } from '../analysis/shops';
 import { withoutPlans } from '../analysis/siteAnalysis';
 import { count } from '../count';
 import type { CapturesFile } from '../model/captures';
-import type { NothingFound, PageWithoutRow } from '../model/facts';
+import type { NothingFound } from '../model/facts';
 import type { ModelUsage } from '../ports';
 import { renderTextChanges } from '../textChanges/renderTextChanges';
 import { escapeMarkdown, link, pageName, quote, table } from './markdown';
@@ -72,7 +72,7 @@ function renderResults(input: ReportInput): string[] {
     ...renderPrices(facts),
     ...(hasAttachments ? [`[The table as CSV](attachments/${CSV_FILE})`] : []),
     ...renderHistory(input),
-    ...renderPagesWithoutRow(facts.pagesWithoutRow ?? failedPages(input)),
+    ...renderPagesWithoutRow(facts.pagesWithoutRow),
     '## Screenshots',
     ...renderScreenshots(input),
     '## Approved actions',
@@ -113,17 +113,6 @@ function renderSite(input: ReportInput): string[] {
     '## Approved actions',
     renderActions(input),
   ];
-}
-
-/** All that the facts of earlier versions know about pages without a row. */
-function failedPages({ crawl }: ReportInput): PageWithoutRow[] {
-  return crawl.pages
-    .filter(({ outcome }) => outcome !== 'fetched')
-    .map(({ url, seed, message = '' }) => ({
-      url,
-      site: seed,
-      reason: message,
-    }));
 }
 
 function renderNothingFound(

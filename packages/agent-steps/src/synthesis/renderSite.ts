@@ -45,11 +45,11 @@ export function renderPageOutlines(
   });
 }
 
-/** The page's text has no headings of menus and dialogs. Facts of earlier versions don't have that text. */
-function listHeadings({ content, facts }: ReadablePage): string[] {
-  if (!content) return facts.headings.map(({ text }) => text);
-  return [...content.markdown.matchAll(/^#{1,6} (.{1,200})/gm)].map(
-    ([, text = '']) => text.replaceAll('**', ''),
+/** The page's text has no headings of menus and dialogs. */
+function listHeadings({ content }: ReadablePage): string[] {
+  const markdown = content?.markdown ?? '';
+  return [...markdown.matchAll(/^#{1,6} (.{1,200})/gm)].map(([, text = '']) =>
+    text.replaceAll('**', ''),
   );
 }
 
@@ -58,7 +58,7 @@ export function renderUnreadPages(facts: FactsFile): string[] {
     link(pageName(url), url),
     escapeMarkdown(reason),
   ]);
-  const warnings = (facts.warnings ?? []).map(escapeMarkdown);
+  const warnings = facts.warnings.map(escapeMarkdown);
   if (rows.length + warnings.length === 0) return [];
   return [
     '## Pages that were not read',

@@ -26,12 +26,7 @@ const MAX_NAMES = 3;
 export function renderTable(facts: FactsFile): string[] {
   const rows = buildRows(facts.listings);
   if (rows.length === 0) return ['No product with a price was found.'];
-  const shops =
-    facts.shops ??
-    [...new Set(facts.listings.map(shopUrl))].map(url => ({
-      url,
-      isComplete: false,
-    }));
+  const { shops } = facts;
   const unread = shops.filter(
     ({ url }) => !facts.listings.some(listing => shopUrl(listing) === url),
   );

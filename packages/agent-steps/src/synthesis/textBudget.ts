@@ -47,7 +47,7 @@ export function selectText(
   const pages = readable.map((page, index): PageText => ({
     number: index + 1,
     page,
-    fullText: getFullText(page),
+    fullText: page.content?.markdown ?? '',
   }));
   const minShare = Math.min(
     MIN_SHARE,
@@ -89,15 +89,6 @@ export function describeAdjustedBudget(facts: FactsFile): string[] {
       'en-US',
     )}.`,
   ];
-}
-
-/** Facts of earlier versions have only an excerpt, or headings. */
-function getFullText({ content, facts }: ReadablePage): string {
-  return (
-    content?.markdown ??
-    facts.excerpt ??
-    facts.headings.map(({ text }) => text).join('\n')
-  );
 }
 
 /** The last pages of the crawl are the first to be left out. */

@@ -29,7 +29,6 @@ export function describePageGaps({
   );
   const gaps = [
     text !== fullText && `Cut after ${sent} of ${total} characters.`,
-    !content && 'Only an excerpt was kept.',
     content?.isCut && 'The page is too long to be read to its end.',
     content?.source === 'html' &&
       'Read without a browser, so it may include hidden text, and lack text that scripts add.',

@@ -59,7 +59,7 @@ export function buildProposal(input: {
   paths: FlaggedPaths;
   check: CheckReport;
   warnings: string[];
-  /** The pipelines of older environments don't look at the server. */
+  /** Undefined in a pipeline without the step `inspect`. */
   server: ServerState | undefined;
   branchPrefix: string | undefined;
 }): Proposal {

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { z } from 'zod';
-import { agentPath, type Environment, workPath } from '../environment';
+import { agentPath, type Environment, getVariable } from '../environment';
 import { readOptionalJson, readRequest } from '../files';
 import { findFolder } from '../source/splitTreePath';
 import { StepError } from '../StepError';
@@ -33,10 +33,9 @@ const parametersSchema = z.object({
 
 const actionSchema = z.object({
   id: z.literal(ACTION_ID),
-  // Earlier versions proposed no kind.
-  kind: z.literal(ACTION_KIND).optional(),
+  kind: z.literal(ACTION_KIND),
   parameters: parametersSchema,
-  evidence: z.object({ sha256: z.string() }).optional(),
+  evidence: z.object({ sha256: z.string() }),
 });
 
 const approvedSchema = z.object({
@@ -62,20 +61,19 @@ export async function readApprovedChange(
 ): Promise<ApprovedChange | undefined> {
   const input = (name: string) => agentPath(environment, `in/${name}.json`);
   const approved = await readOptionalJson(input('approved'), approvedSchema);
-  const { parameters, evidence } = approved?.actions[0] ?? {};
-  if (!approved || !parameters) return undefined;
+  const action = approved?.actions[0];
+  if (!action) return undefined;
+  const { parameters, evidence } = action;
   const request = await readRequest(environment);
   if (parameters.repository !== request.target.repository) {
     throw new StepError(
       `The approval is for ${parameters.repository}, but the component is in ${request.target.repository}. Nothing was pushed. Repeat the run.`,
     );
   }
-  // The pipelines of older environments pass a copy of the diff, and their gates may be older than `evidence`.
-  const { DIFF_FILE: file, BRANCH_PREFIX: branchPrefix } = environment;
-  const patch = await readFile(file ?? workPath(environment, 'change.patch'));
+  const { BRANCH_PREFIX: branchPrefix } = environment;
+  const patch = await readFile(getVariable(environment, 'DIFF_FILE'));
   const sha256 = createHash('sha256').update(patch).digest('hex');
-  const isShown = evidence ? evidence.sha256 === sha256 : !file;
-  if (!isShown || sha256 !== parameters.patchSha256) {
+  if (sha256 !== evidence.sha256 || sha256 !== parameters.patchSha256) {
     throw new StepError(
       "The patch is not the one that was approved: its SHA-256 differs. Nothing was pushed. Find out who changed the run's files in the S3 bucket, then repeat the run.",
     );

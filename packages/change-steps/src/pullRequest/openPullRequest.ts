@@ -18,7 +18,6 @@ import { readServerState } from './readServerState';
 import { Remote } from './Remote';
 import { shorten } from '../shorten';
 
-/** The pipelines of older environments give the step ten minutes. */
 const DEFAULT_MINUTES = 5;
 const NOT_PUSHED = 'already has this commit, so nothing was pushed';
 
@@ -58,7 +57,7 @@ async function publish(
   if (merged && (await remote.isInBaseBranch()))
     return report(merged, 'is already merged');
 
-  // A gate that an earlier version opened has announced a name of another form.
+  // A new branch gets the name that the gate showed.
   const { branch = '', prefixes } = change;
   const isNew =
     !change.pullRequest && prefixes.some(one => branch.startsWith(one));

@@ -13,7 +13,7 @@ const permissionsSchema = z.object({
 /** What the credentials may do besides pushing, which a dry run shows. */
 export type Permissions = z.infer<typeof permissionsSchema>;
 
-/** The part of server.json that says whether the change will get through. Older images don't write it. */
+/** The part of server.json that says whether the change will get through. */
 export const accessSchema = z.object({
   permissions: permissionsSchema.optional(),
   signatureWarning: z.string().optional(),

@@ -170,7 +170,7 @@ export function assertAnnounced(
   plan: Plan,
   isPushed: boolean,
 ): void {
-  // The pipelines of older environments announce nothing.
+  // A pipeline without the step `inspect` announces nothing.
   if (announced.branch === undefined) return;
   const now = toAnnouncement(plan);
   const refuse = (cause: string) => {

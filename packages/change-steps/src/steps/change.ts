@@ -1,4 +1,3 @@
-import { openWorkspace } from '../change/Workspace';
 import { type Environment, reportProgress } from '../environment';
 import { readRequest, writeOutput } from '../files';
 import { withMeter } from '../meter/withMeter';
@@ -10,10 +9,12 @@ import { shorten } from '../shorten';
 export async function change(environment: Environment): Promise<void> {
   const { parameters, budget } = await readRequest(environment);
   const print = (text: string) => void process.stdout.write(text);
-  // The pipelines of older environments have no sandbox.
-  const workspace = environment.SANDBOX_SOCKET
-    ? await connectToSandbox(environment.SANDBOX_SOCKET, print)
-    : await openWorkspace(environment, print);
+  if (!environment.SANDBOX_SOCKET) {
+    throw new StepError(
+      "Nothing was run, because this pipeline has no sandbox for the command. Ask the environment's owner to update it from the current template.",
+    );
+  }
+  const workspace = await connectToSandbox(environment.SANDBOX_SOCKET, print);
 
   const name = parameters.command?.trim() ? 'command' : 'coding agent';
   reportProgress(`Running the ${name}`);

@@ -49,8 +49,6 @@ export async function propose(environment: Environment): Promise<void> {
   const paths = await describeFiles(git, diff, source);
   const maxKib = environment.MAX_DIFF_KIB;
   await refuseLargeDiff(git, diff, { ...source, ...paths, maxKib });
-  // The pipelines of older environments hand this copy to the last step.
-  await writeOutput(environment, 'change.patch', diff.patch);
   const incomplete = await explainIncomplete(environment, request);
   if (diff.patch.length === 0) {
     const summary = incomplete

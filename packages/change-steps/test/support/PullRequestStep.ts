@@ -18,7 +18,6 @@ export interface StepInput {
   request?: object;
   /** Replaces parameters of the approved action. */
   approved?: object;
-  /** Earlier versions proposed none. */
   kind?: string;
   killAfterMs?: number;
 }
@@ -38,20 +37,24 @@ function writeInput(folder: string, input: StepInput): void {
     target: { entityRef: `component:default/${component}`, repository },
     ...input.request,
   };
+  const sha256 = createHash('sha256').update(patch).digest('hex');
   const parameters = {
     title: 'Upgrade the shop',
     description: 'The old version is unsupported.',
     repository,
     baseBranch: 'trunk',
     baseCommit,
-    patchSha256: createHash('sha256').update(patch).digest('hex'),
+    patchSha256: sha256,
     ...input.approved,
   };
-  const actions = [{ id: 'pull-request', kind: input.kind, parameters }];
+  const { kind = 'open-pull-request' } = input;
+  const actions = [
+    { id: 'pull-request', kind, parameters, evidence: { sha256 } },
+  ];
   const approved = { by: ['user:default/adam'], actions };
   fs.mkdirSync(join(folder, 'in'));
   fs.writeFileSync(join(folder, 'in/request.json'), JSON.stringify(request));
-  fs.writeFileSync(join(folder, 'change.patch'), patch);
+  fs.writeFileSync(join(folder, 'change.diff'), patch);
   if (patch.length === 0) return;
   fs.writeFileSync(join(folder, 'in/approved.json'), JSON.stringify(approved));
 }
@@ -69,6 +72,7 @@ export async function runPullRequestStep(
       PATH: process.env.PATH,
       AGENT_DIR: folder,
       WORK_DIR: folder,
+      DIFF_FILE: join(folder, 'change.diff'),
       ALLOWED_REPOSITORIES: input.repository,
       ...input.env,
     },

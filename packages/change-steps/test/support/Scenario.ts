@@ -94,7 +94,6 @@ export class Scenario {
       ...variables,
     };
     const SANDBOX_SOCKET = join(env.WORK_DIR, 'sandbox.sock');
-    // With an empty SANDBOX_SOCKET, the step runs as in an older environment.
     const hasSandbox = name === 'change' && variables.SANDBOX_SOCKET !== '';
     const shared = { ...env, ...(hasSandbox && { SANDBOX_SOCKET }) };
     const sandbox =
@@ -130,7 +129,11 @@ export class Scenario {
 
   /** Applies the proposed patch to the origin's index, and lists what it changes. */
   applyPatch(): string[] {
-    this.git('apply', '--cached', join(this.root, 'propose/out/change.patch'));
+    this.git(
+      'apply',
+      '--cached',
+      join(this.root, 'propose/out/evidence/change.diff'),
+    );
     const list = ['diff', '--cached', '--name-status'];
     return this.git('-c', 'core.quotePath=false', ...list).split('\n');
   }
