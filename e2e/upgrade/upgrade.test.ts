@@ -98,6 +98,15 @@ describe.each(RECORDINGS)('the data of %s', file => {
     expectSameAnswers(file, recorded.answers, await readAnswers(people));
   });
 
+  it('refuses to update the environment while its runs have no pinned images', async () => {
+    const { cluster, namespace } = refOf('approved-once');
+    const { updateRefusal } = await product.people.petra.client.getEnvironment({
+      cluster,
+      namespace,
+    });
+    expect(updateRefusal).toMatch(/^The runs .*approved-once.* are unfinished/);
+  });
+
   // Runs first, so that Petra's only open request in the later tests is that of the template.
   if (!WITHOUT_REQUESTS.includes(file))
     it('the second of two approvals runs a template with the values that the first approver saw', async () => {

@@ -99,6 +99,23 @@ export function describeTemplates(argo: () => ArgoCluster): void {
     ]);
   });
 
+  it("prefers a Workflow's value to its template's ConfigMap, and drops that from its copy", async () => {
+    await configMap('overridden', PARAMETERS);
+    await template('pinned', { ...shows, ...bucketOf('overridden') });
+    const parameters = [{ name: 'bucket', value: 'at-launch' }];
+    await argo().submit('pinned', {
+      workflowTemplateRef: { name: 'pinned' },
+      arguments: { parameters },
+    });
+    const done = await argo().untilEnded('pinned');
+    expect(nodeOf(done, 'show')?.inputs?.parameters).toEqual([
+      { name: 'text', value: 'at-launch' },
+    ]);
+    expect(done.status?.storedWorkflowTemplateSpec?.arguments).toEqual({
+      parameters,
+    });
+  });
+
   it.each(['unlabelled', 'absent'])(
     'fails on a ConfigMap that is %s, and says what to do',
     async what => {

@@ -7541,6 +7541,10 @@ export const spec = {
                 "type": "string",
                 "description": "Why the caller may not change the environment, and whom to ask. Absent if they may."
               },
+              "updateRefusal": {
+                "type": "string",
+                "description": "Why nobody can update the environment now: it names the unfinished runs that would continue with the new images in their old pipeline. Applying the environment's manifests then fails with 409. Returned only to callers who may change it."
+              },
               "removeRefusal": {
                 "type": "string",
                 "description": "Why the caller may not remove the environment, and whom to ask. Absent if they may."

@@ -2025,6 +2025,7 @@ components:
           required: [checks]
           properties:
             changeRefusal: { type: string, description: 'Why the caller may not change the environment, and whom to ask. Absent if they may.' }
+            updateRefusal: { type: string, description: "Why nobody can update the environment now: it names the unfinished runs that would continue with the new images in their old pipeline. Applying the environment's manifests then fails with 409. Returned only to callers who may change it." }
             removeRefusal: { type: string, description: 'Why the caller may not remove the environment, and whom to ask. Absent if they may.' }
             limits: { type: object, description: "The environment's resource quotas and their usage, by resource, such as `cpu` or `memory`. Empty if there are none, or if the backend could not read them.", additionalProperties: { $ref: '#/components/schemas/EnvironmentLimit' } }
             version: { type: string, enum: [current, older], description: '`current` if the environment is up to date. `older` if it needs an update, for the reasons in `outdated`. Absent while that is unknown.' }

@@ -2365,6 +2365,8 @@ export interface components {
         EnvironmentDetail: components["schemas"]["Environment"] & {
             /** @description Why the caller may not change the environment, and whom to ask. Absent if they may. */
             changeRefusal?: string;
+            /** @description Why nobody can update the environment now: it names the unfinished runs that would continue with the new images in their old pipeline. Applying the environment's manifests then fails with 409. Returned only to callers who may change it. */
+            updateRefusal?: string;
             /** @description Why the caller may not remove the environment, and whom to ask. Absent if they may. */
             removeRefusal?: string;
             /** @description The environment's resource quotas and their usage, by resource, such as `cpu` or `memory`. Empty if there are none, or if the backend could not read them. */

@@ -54,6 +54,10 @@ export async function checkCluster(
       throw new ConflictError(
         `No pull request was opened, because ${subject} exists. Choose another name, or select "Change" on its page`,
       );
+    if (!pipeline && environment.updateRefusal)
+      throw new ConflictError(
+        `No pull request was opened. ${environment.updateRefusal}`,
+      );
     if (!pipeline) owner = environment.owner;
     if (exists && isVersion(basis)) {
       const form = pipeline

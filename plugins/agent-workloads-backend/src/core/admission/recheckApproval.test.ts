@@ -180,6 +180,22 @@ describe('after a release', () => {
     expect(await run.answer()).toMatchObject(heldFor('asks for a person'));
   });
 
+  it('looks up earlier approvals by the digest that the policy was asked with, which has no images', async () => {
+    const { gateEvaluations } = portal.api.services;
+    portal.policy.verdict = 'allow';
+    const hasApproved = jest.spyOn(gateEvaluations, 'hasApproved');
+    const run = await autoApprove();
+    const [, , digest] = hasApproved.mock.calls[0] ?? [];
+    expect(digest).toEqual(expect.any(String));
+    expect(digest).not.toBe(run.gate('review')?.pipelineDigest);
+    hasApproved.mockClear();
+    await stopAndRelease();
+    await run.answer();
+    expect(new Set(hasApproved.mock.calls.map(call => call[2]))).toEqual(
+      new Set([digest]),
+    );
+  });
+
   it("holds an auto-approval whose model's isolation can no longer be shown", async () => {
     portal.policy.verdict = 'allow';
     const run = await autoApprove();

@@ -46,9 +46,14 @@ export interface RecheckPorts {
   clock: Clock;
   settings: DomainSettings;
   gateEvaluations: {
-    getRecorded(
-      gate: ApprovedGate['gate'],
-    ): Promise<{ input: PolicyInput; isolated?: IsolatedSteps } | undefined>;
+    getRecorded(gate: ApprovedGate['gate']): Promise<
+      | {
+          input: PolicyInput;
+          isolated?: IsolatedSteps;
+          pipelineDigest?: string;
+        }
+      | undefined
+    >;
   };
   autoApprovals: {
     spotChecks: {
@@ -109,7 +114,11 @@ export async function recheckApproval(
     if (failure) return hold('PolicyError', failure.message);
     // A gate judges the whole proposal, including what an earlier attempt has done.
     return recheckAutoApproval(ports, target, {
-      gate,
+      // The sealed digest also covers the run's images.
+      gate: {
+        ...gate,
+        pipelineDigest: recorded.pipelineDigest ?? gate.pipelineDigest,
+      },
       input: proposed,
       isolated: recorded.isolated,
       evaluate: async current =>

@@ -61,7 +61,7 @@ export interface GateEvaluation {
 }
 
 /**
- * Reads the column `record`. That of an open gate has only `input` and `isolated`. It fills in nothing: a field that an
+ * Reads the column `record`. That of an open gate has only `input`, `isolated` and `pipelineDigest`. It fills in nothing: a field that an
  * old row lacks is unknown, and a gate's seal covers the digest of `input`.
  */
 export function parseGateEvaluation(record: string): GateEvaluation {
@@ -184,7 +184,12 @@ export class GateEvaluationStore {
     { namespace, pipeline }: PipelineKey,
     gate: Pick<
       GateEvaluation,
-      'workflowUid' | 'nodeId' | 'openedAt' | 'input' | 'isolated'
+      | 'workflowUid'
+      | 'nodeId'
+      | 'openedAt'
+      | 'input'
+      | 'isolated'
+      | 'pipelineDigest'
     >,
     traits?: readonly string[],
   ): Promise<void> {
@@ -202,7 +207,11 @@ export class GateEvaluationStore {
         by_policy: false,
         approvers: '',
         rule: '',
-        record: JSON.stringify({ input: gate.input, isolated: gate.isolated }),
+        record: JSON.stringify({
+          input: gate.input,
+          isolated: gate.isolated,
+          pipelineDigest: gate.pipelineDigest,
+        }),
         traits: traits?.join(' ') ?? null,
       })
       .onConflict(['workflow_uid', 'node_id'])
@@ -214,7 +223,11 @@ export class GateEvaluationStore {
   async getRecorded(
     gate: Pick<GateEvaluation, 'workflowUid' | 'nodeId'>,
   ): Promise<
-    Pick<GateEvaluation, 'input' | 'isolated' | 'workloadUid'> | undefined
+    | Pick<
+        GateEvaluation,
+        'input' | 'isolated' | 'workloadUid' | 'pipelineDigest'
+      >
+    | undefined
   > {
     const row = await this.#db<GateEvaluationRow>('gate_cases')
       .where({ workflow_uid: gate.workflowUid, node_id: gate.nodeId })

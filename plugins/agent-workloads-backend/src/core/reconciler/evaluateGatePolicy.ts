@@ -65,7 +65,7 @@ export async function evaluateGatePolicy(
   const isolated = findIsolatedSteps(run, gate.nodeId);
   const { input, isolationProblem, objected } = await readGateFacts(ports, {
     ...toObjectionScope(observed, gate.record),
-    pipelineDigest: gate.record.pipelineDigest,
+    pipelineDigest: run.getStepsDigest(gate.record),
     input: buildPolicyInput({ observed, run, gate: gate.record, ...check }),
     isolated,
   });

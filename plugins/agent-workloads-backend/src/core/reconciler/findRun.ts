@@ -145,7 +145,6 @@ export function readRun(
   context: {
     kind: RunKind;
     connection?: Connection;
-    environment?: Readonly<Record<string, string>>;
     attempt?: number;
     pauses?: Pauses;
   },

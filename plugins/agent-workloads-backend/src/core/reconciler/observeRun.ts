@@ -49,7 +49,6 @@ export async function observeRun(
     readRun(found.workflow, { ...workload, spec }, template, {
       kind,
       connection,
-      environment: environment?.data,
       attempt: external?.attempt,
       pauses,
     });

@@ -42,6 +42,7 @@ export async function recordPolicyInputs(
         pipeline,
         {
           ...gate.record,
+          pipelineDigest: run?.getStepsDigest(gate.record),
           input,
           isolated,
         },
@@ -120,7 +121,8 @@ export async function recordGateEvaluations(
           title: formatNodeTitle(observed.run?.name ?? '', gate.node.name),
           byPolicy,
           isConnected: observed.kind.usesConnection || undefined,
-          pipelineDigest: record.pipelineDigest,
+          pipelineDigest:
+            observed.run?.getStepsDigest(record) ?? record.pipelineDigest,
           input,
           isolated,
           platform,

@@ -161,14 +161,14 @@ function toEvaluation(
   input: GateEvaluation['input'],
 ): GateEvaluation {
   const { workloadUid } = seals.scope;
-  const { workflowUid, nodeId, openedAt, pipelineDigest } = record;
+  const { workflowUid, nodeId, openedAt } = record;
   const node = run?.nodes[nodeId];
   return {
     workloadUid,
     workflowUid,
     nodeId,
     openedAt,
-    pipelineDigest,
+    pipelineDigest: run?.getStepsDigest(record) ?? record.pipelineDigest,
     input,
     at: outcome.at,
     by: outcome.by,

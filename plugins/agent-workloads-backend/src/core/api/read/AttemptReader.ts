@@ -251,7 +251,6 @@ function buildLiveAttempt(
     prefix,
     request,
     connection,
-    environment,
     attempt,
     gates: status?.gates,
     pauses: record?.pauses,

@@ -52,6 +52,10 @@ export interface Run extends RunState {
   pipelineDigest: string;
   /** True if the steps are those that a gate opened with. */
   hasSameSteps(gate: Pick<WorkloadGate, 'nodeId' | 'pipelineDigest'>): boolean;
+  /** What identifies a gate's steps among other runs, see `getStepsDigest`. */
+  getStepsDigest(
+    gate: Pick<WorkloadGate, 'pipelineDigest'>,
+  ): string | undefined;
   attempt: number;
   /** True while the backend's own suspension keeps the attempt's steps from starting. */
   isAwaitingStart: boolean;

@@ -1,7 +1,6 @@
 import { aWorkflow } from '../../../testUtils';
 import type { ArgoNode, ArgoTemplate, Workflow } from '../argo/types';
 import { describeEndingSteps } from './describeStepFailures';
-import { computeImagesDigest, IMAGES_ANNOTATION } from './environmentImages';
 import { readWorkflow } from './readWorkflow';
 import { RUN_KINDS } from './runKind';
 
@@ -94,22 +93,15 @@ it.each<[string, Partial<ArgoTemplate>, object[]]>([
   expect(read(template).step?.pod).toEqual({ name: 'job-bye-42', containers });
 });
 
-it("resolves an environment's image only while it is the one that the run began with", () => {
-  const environment = { agent_image: 'agent:1', bucket: 'one' };
+it('shows the image that a run was launched with', () => {
   const base = aWorkflow();
-  const ref = { name: 'agent-workloads-environment', key: 'agent_image' };
   const image = '{{workflow.parameters.agent_image}}';
-  const annotations = { [IMAGES_ANNOTATION]: computeImagesDigest(environment) };
   const workflow: Workflow = {
     ...base,
-    metadata: { ...base.metadata, name: 'job', annotations },
+    metadata: { ...base.metadata, name: 'job' },
     spec: {
       entrypoint: 'main',
-      arguments: {
-        parameters: [
-          { name: 'agent_image', valueFrom: { configMapKeyRef: ref } },
-        ],
-      },
+      arguments: { parameters: [{ name: 'agent_image', value: 'agent:1' }] },
       templates: [{ name: 'main', container: { image } }],
     },
     status: {
@@ -126,14 +118,11 @@ it("resolves an environment's image only while it is the one that the run began 
       },
     },
   };
-  const readImage = (change: object) =>
-    readWorkflow(workflow, {
-      kind: RUN_KINDS.environment,
-      prefix: '',
-      environment: { ...environment, ...change },
-    }).graph[0]?.pod?.containers[0]?.image;
-  expect(readImage({ bucket: 'two' })).toBe('agent:1');
-  expect(readImage({ agent_image: 'agent:2' })).toBe(image);
+  const run = readWorkflow(workflow, {
+    kind: RUN_KINDS.environment,
+    prefix: '',
+  });
+  expect(run.graph[0]?.pod?.containers[0]?.image).toBe('agent:1');
 });
 
 it('names the pod of each try', () => {

@@ -28,6 +28,7 @@ import { createScopeReader } from '../argo/nodes/listScopes';
 import { listRunArtifacts } from './listRunArtifacts';
 import { planWorkflowSteps } from './planWorkflowSteps';
 import { listDeclaredParameters, type RunTrace, traceRun } from './runTrace';
+import { getStepsDigest, withoutPinnedImages } from './pinnedImages';
 import { listRunParameters } from './runParameters';
 import { readRunOutputs } from './readRunOutputs';
 import { readSearchTitle } from './readSearchTitle';
@@ -61,8 +62,6 @@ export function readWorkflow(
     prefix: string;
     request?: RequestKey;
     connection?: Connection;
-    /** Data of the environment's ConfigMap. */
-    environment?: Readonly<Record<string, string>>;
     /** The gate records of its workload. */
     gates?: readonly WorkloadGate[];
     pauses?: Pauses;
@@ -113,7 +112,6 @@ export function readWorkflow(
     nodes: ownNodes,
     plan,
     suspends,
-    environment: context.environment,
   });
   const stepArtifacts = listRunArtifacts(workflow, stepNodes, context);
   // Argo copies only the outputs of the last try to the step.
@@ -150,6 +148,7 @@ export function readWorkflow(
     kind,
     pipelineDigest: computePipelineDigest(workflow, kind),
     hasSameSteps: gate => hasSameSteps(workflow, gate, kind),
+    getStepsDigest: gate => getStepsDigest(workflow, gate, kind),
     attempt:
       context.attempt ?? (Number(metadata.labels?.[LABELS.attempt]) || 1),
     isAwaitingStart: suspension !== undefined && isAwaitingStart(workflow),
@@ -204,7 +203,13 @@ export function readWorkflow(
     trace,
     listScopes: id => (nodes[id] ? readScopes(nodes[id]) : []),
     listParameters: () =>
-      request ? [] : listRunParameters(workflow, template, nodes),
+      request
+        ? []
+        : listRunParameters(
+            withoutPinnedImages(workflow, kind),
+            template,
+            nodes,
+          ),
     readOutputs: () => readRunOutputs(workflow, nodes, stepArtifacts.readable),
     readSubmission: () => readSubmission(workflow),
     readSearchTitle: () => readSearchTitle(workflow),

@@ -4,6 +4,8 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Workflow } from '../../domain/argo/types';
 import { getOriginalAttempt } from '../../domain/run/attempts';
+import { withoutPinnedImages } from '../../domain/run/pinnedImages';
+import { RUN_KINDS } from '../../domain/run/runKind';
 import { listRunParameters } from '../../domain/run/runParameters';
 import type {
   AttemptHistory,
@@ -101,7 +103,9 @@ function readStartedAttempt(
     start && {
       attempt,
       spec: start.spec,
-      parameters: listRunParameters(workflow),
+      parameters: listRunParameters(
+        withoutPinnedImages(workflow, RUN_KINDS[start.kind ?? 'environment']),
+      ),
       requester: start.terms.requester,
       isRetry: Boolean(start.suspension?.retry),
       hasStarted: true,

@@ -942,3 +942,32 @@ describe('an environment whose removal nobody finished', () => {
     expect(annotations()).toHaveProperty([REMOVING]);
   });
 });
+
+it('updates no environment while a run would get its new images', async () => {
+  const name = 'agent-workloads-environment';
+  const withImage = (image: string) =>
+    object('ConfigMap', name, { data: { agent_image: image } });
+  const putRun = (parameter: object) =>
+    objects.put({
+      ...object('Workflow', 'old-1', {
+        spec: { arguments: { parameters: [parameter] } },
+      }),
+      metadata: { name: 'old-1', namespace },
+    });
+  objects.put(aNamespace);
+  await apply(withImage('steps:1'));
+  const configMapKeyRef = { name, key: 'agent_image' };
+  putRun({ name: 'agent_image', valueFrom: { configMapKeyRef } });
+  await expect(
+    apply(object('Service', 'a'), withImage('steps:2')),
+  ).rejects.toMatchObject({
+    name: 'ConflictError',
+    message: expect.stringContaining('The run old-1 is unfinished'),
+  });
+  expect(objects.get('Service', 'a', namespace)).toBeUndefined();
+
+  putRun({ name: 'agent_image', value: 'steps:1' });
+  expect(short(await apply(withImage('steps:2')))).toEqual([
+    'ConfigMap configured',
+  ]);
+});

@@ -60,6 +60,7 @@ import {
 } from './outcomes';
 import { tryKubeCall, tryKubeCallAfterWrite } from './kubeFailures';
 import type { SecretPlan } from './secretValues';
+import { assertRunsKeepImages } from './unfinishedWorkflows';
 import type { ManifestAuthor, ApplyItem, ApplyPlan } from './ApplyPlan';
 
 export interface ProvisionerOptions extends TemplateSources {
@@ -323,6 +324,8 @@ export class Provisioner {
     const { manifest, key, kind, secret } = item;
     const { objects } = this.#options;
     const before = await objects.read(kind, key);
+    if (before && isEnvironmentConfigMap(manifest))
+      await assertRunsKeepImages(objects, getManifestNamespace(manifest));
     if (containsOnlyPipelines([key])) {
       const plan = { ...applyPlan, dryRun: true };
       if (before) return changePipeline(this.#options, before, item, plan);

@@ -3,9 +3,7 @@ import { isRecord } from '../../../core/domain/isRecord';
 import { findSecretReferences } from '../../../core/domain/pipeline/lint/secrets';
 import type { ClusterObjects } from '../../../core/kube/ClusterObjects';
 import { KINDS } from '../../../core/kube/kinds';
-
-/** Argo sets this label when a Workflow has ended. */
-const UNFINISHED = 'workflows.argoproj.io/completed!=true';
+import { listUnfinishedWorkflows } from './unfinishedWorkflows';
 
 /** The names in every `imagePullSecrets`, and all Secrets in a `podSpecPatch`, which is text. */
 function listOtherReferences(value: unknown): unknown[] {
@@ -31,15 +29,12 @@ function listReferences(value: unknown): unknown[] {
   ];
 }
 
-/** Names an unfinished Workflow or a pipeline that refers to a Secret. It asks the cluster, which has the latest runs. */
+/** Names an unfinished Workflow or a pipeline that refers to a Secret. */
 export async function findSecretUser(
   objects: ClusterObjects,
   { namespace = '', name }: { namespace?: string; name: string },
 ): Promise<string | undefined> {
-  const workflows = await objects.list(KINDS.workflows, {
-    namespace,
-    labelSelector: UNFINISHED,
-  });
+  const workflows = await listUnfinishedWorkflows(objects, namespace);
   // The status has the pipeline as it was when the run started.
   const workflow = workflows.find(({ spec, status }) =>
     listReferences({ spec, status }).includes(name),

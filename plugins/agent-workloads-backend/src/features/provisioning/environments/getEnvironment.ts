@@ -18,6 +18,7 @@ import {
 } from '../../../core/api/inventory/Environments';
 import { isAllowedIn } from '../../../core/api/permissions/NamespacePermissions';
 import type { NamespaceRef } from '../../../core/api/permissions/namespaceResource';
+import { findUpdateRefusal } from '../../../core/domain/run/pinnedImages';
 import { computeStanding } from '../../../core/domain/workload/standing';
 import type {
   ClusterObjects,
@@ -139,13 +140,14 @@ export async function getEnvironment(
     managedBy !== undefined &&
     findRepository(config.provisioning, ref.cluster) !== undefined &&
     !(reasons.length > 0 && reasons.every(({ type }) => type === 'secret'));
+  const updateRefusal = findUpdateRefusal(store.workflows.list(namespace));
   const needsReview = form
     ? listReviewReasons(
         { ...form, pullRequest },
         objects,
         reasons,
         content,
-      ).concat(unknowns)
+      ).concat(unknowns, updateRefusal ?? [])
     : [];
   return {
     ...toEnvironmentView(store, configMap),
@@ -159,6 +161,7 @@ export async function getEnvironment(
       ref,
       'remove this environment',
     ),
+    ...(mayChange && { updateRefusal }),
     version: getVersion(reasons),
     limits: readQuotaLimits(find(objects, 'ResourceQuota', 'agent-workloads')),
     ...((mayChange || allowed.removable.includes(ref)) && {

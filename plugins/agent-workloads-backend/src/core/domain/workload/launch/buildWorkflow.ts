@@ -34,9 +34,10 @@ import type { Connection } from '../../pipeline/connected/Connection';
 import { buildConnectedArguments } from '../../pipeline/connected/templateParameters';
 import { buildCreatorLabels, type Creator } from '../../run/creatorLabels';
 import {
-  computeImagesDigest,
-  IMAGES_ANNOTATION,
-} from '../../run/environmentImages';
+  listImagesToPin,
+  toPinAnnotations,
+  type PinnedImage,
+} from '../../run/pinnedImages';
 import type { RunKind } from '../../run/runKind';
 import { toResourceParameters } from '../../pipeline/preflightParameters';
 import { type Suspension } from '../../run/start/suspension';
@@ -95,12 +96,10 @@ function encodeList(urls: readonly string[]) {
   return JSON.stringify(urls).replaceAll('{', '\\u007b');
 }
 
-/** Arguments of the run. Includes only parameters that the template declares. */
-function buildWorkflowArguments(
-  options: BuildWorkflowOptions,
-): ArgoParameter[] {
-  const { workload, template, feedback, continues } = options;
-  const values: Record<string, string> = {
+/** The values that people and the controller supply. */
+function collectValues(options: BuildWorkflowOptions): Record<string, string> {
+  const { workload, feedback, continues } = options;
+  return {
     ...toResourceParameters(workload.spec.resources),
     ...Object.fromEntries(
       Object.entries({
@@ -113,7 +112,18 @@ function buildWorkflowArguments(
     ),
     ...getBuiltInParameters(workload, feedback, continues),
   };
-  const declared = template.spec.arguments?.parameters ?? [];
+}
+
+/** Arguments of the run. Includes only parameters that the template declares. */
+function buildWorkflowArguments(
+  options: BuildWorkflowOptions,
+  images: readonly PinnedImage[],
+): ArgoParameter[] {
+  const values = {
+    ...collectValues(options),
+    ...Object.fromEntries(images.map(({ name, value }) => [name, value])),
+  };
+  const declared = options.template.spec.arguments?.parameters ?? [];
   return declared.flatMap(parameter => {
     const { name } = parameter;
     // Argo ignores `default` here, although the launch form shows it.
@@ -138,6 +148,13 @@ export function buildWorkflow(options: BuildWorkflowOptions): object {
   const controller =
     options.connection?.instanceID ??
     template.metadata.labels?.[INSTANCE_ID_LABEL];
+  // The pipeline's owner may have made an image a user parameter.
+  const chosen = collectValues(options);
+  const images = kind.usesConnection
+    ? []
+    : listImagesToPin(template.spec, options.environment).filter(
+        image => !Object.hasOwn(chosen, image.name),
+      );
   return {
     apiVersion: ARGO_API_VERSION,
     kind: 'Workflow',
@@ -167,9 +184,7 @@ export function buildWorkflow(options: BuildWorkflowOptions): object {
           lineage: options.lineage,
         }),
         [SHARED_FIELDS_ANNOTATION]: computeSharedFieldsDigest(template),
-        ...(options.environment && {
-          [IMAGES_ANNOTATION]: computeImagesDigest(options.environment),
-        }),
+        ...toPinAnnotations(images),
         ...(kind.hasProposals && {
           [ANNOTATIONS.prefix]: spec.targetPrefix ?? DEFAULT_PREFIX,
         }),
@@ -203,7 +218,7 @@ export function buildWorkflow(options: BuildWorkflowOptions): object {
               }),
             },
           }
-        : buildEnvironmentFields(options)),
+        : buildEnvironmentFields(options, images)),
     },
   };
 }
@@ -211,11 +226,12 @@ export function buildWorkflow(options: BuildWorkflowOptions): object {
 /** What the controller replaces in a pipeline. A template of a connected namespace keeps all of it. */
 function buildEnvironmentFields(
   options: BuildWorkflowOptions,
+  images: readonly PinnedImage[],
 ): ArgoWorkflowSpec {
   const { workload, settings } = options;
   const spec = applySpecDefaults(workload.spec);
   return {
-    arguments: { parameters: buildWorkflowArguments(options) },
+    arguments: { parameters: buildWorkflowArguments(options, images) },
     // Argo's deadline includes the time at gates and can't change later. The controller enforces the execution
     // timeout.
     activeDeadlineSeconds:
