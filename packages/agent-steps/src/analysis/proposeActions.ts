@@ -43,7 +43,7 @@ export interface ProposalOptions {
 export function proposeActions(
   facts: FactsFile,
   options: ProposalOptions,
-): ProposedAction[] {
+): Array<ProposedAction & { kind: string }> {
   const confidence = Number(facts.confidence.value);
   return [
     proposePublish,

@@ -62,7 +62,7 @@ export async function readApprovedChange(
   const input = (name: string) => agentPath(environment, `in/${name}.json`);
   const approved = await readOptionalJson(input('approved'), approvedSchema);
   const action = approved?.actions[0];
-  if (!action) return undefined;
+  if (!approved || !action) return undefined;
   const { parameters, evidence } = action;
   const request = await readRequest(environment);
   if (parameters.repository !== request.target.repository) {

@@ -14,7 +14,7 @@ export async function listUnfinishedWorkflows(
     namespace,
     labelSelector,
   });
-  return workflows as Workflow[];
+  return workflows as unknown as Workflow[];
 }
 
 /** Throws if a run would get an update's images. It is a `ConflictError`, so "Update all" goes on with the others. */
