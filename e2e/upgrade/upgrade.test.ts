@@ -13,6 +13,7 @@ import { describeCleanedUp } from './cleanedUp/describeCleanedUp';
 import { describeConnectedRuns } from './connectedRuns/describeConnectedRuns';
 import { describeCronRun } from './cronRun/describeCronRun';
 import { describeRoles } from './describeRoles';
+import { describeSearch } from './describeSearch';
 import { describeEmergencyStop } from './emergencyStop/describeEmergencyStop';
 import { expectSameAnswers } from './expectSameAnswers';
 import { describeFailedRuns } from './failedRuns/describeFailedRuns';
@@ -326,6 +327,7 @@ describe.each(RECORDINGS)('the data of %s', file => {
   }
 
   const getPeople = () => product.people;
+  describeSearch(file, getPeople);
   if (!WITHOUT_STOPS.includes(file)) {
     describeEmergencyStop(getPeople);
     describeBudget(getPeople);
