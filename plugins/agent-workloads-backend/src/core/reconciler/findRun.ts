@@ -51,7 +51,7 @@ export async function findRun(
     : { nameTaken: workflow !== undefined };
 }
 
-/** Finds the attempt that a retry has begun. Only the Workflow records it, so that an older leader can't run it from the first step. */
+/** Finds the attempt that a retry has begun. Only the Workflow records it. */
 export function findRetriedAttempt(
   store: ClusterStore,
   { status = {} }: AgentWorkload,

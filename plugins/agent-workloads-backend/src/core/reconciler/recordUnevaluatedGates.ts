@@ -178,7 +178,7 @@ function toEvaluation(
     answers: getSuppliedAnswers(record, outcome),
     title: node && formatNodeTitle(run.name, node.name),
     rule: NO_VERDICT_CODE,
-    // Earlier versions, which may share the database, need one.
+    // A placeholder: the queries that need a verdict leave out this rule.
     platform: { verdict: 'review', reasons: [] },
   };
 }
