@@ -1,6 +1,8 @@
 import { ServiceUnavailableError } from '@backstage/errors';
+import { LRUCache } from 'lru-cache';
 import type { Clock } from '../runtime/Clock';
 import { hasErrorName } from '../runtime/hasErrorName';
+import { timedBy } from '../runtime/timedBy';
 import type {
   ClusterObjects,
   KubeObject,
@@ -30,15 +32,12 @@ interface Options {
 
 /** Kinds come and go with CustomResourceDefinitions. */
 const DISCOVERY_TTL_MS = 60_000;
+const MAX_API_VERSIONS = 500;
 
 /** Objects of any kind in a cluster with an API server. */
 export class KubeObjects extends KubeApi implements ClusterObjects {
   readonly #cluster: string;
-  readonly #clock: Clock;
-  readonly #discovered = new Map<
-    string,
-    { kinds: KindInfo[]; until: number }
-  >();
+  readonly #discovered: LRUCache<string, KindInfo[]>;
 
   constructor(options: Options) {
     super(withClusterUidCheck(options), error =>
@@ -51,7 +50,10 @@ export class KubeObjects extends KubeApi implements ClusterObjects {
           ),
     );
     this.#cluster = options.cluster;
-    this.#clock = options.clock;
+    this.#discovered = new LRUCache({
+      max: MAX_API_VERSIONS,
+      ...timedBy(options.clock, DISCOVERY_TTL_MS),
+    });
   }
 
   async discoverKind({
@@ -130,8 +132,7 @@ export class KubeObjects extends KubeApi implements ClusterObjects {
 
   async #discover(apiVersion: string): Promise<KindInfo[]> {
     const cached = this.#discovered.get(apiVersion);
-    const now = this.#clock.now().getTime();
-    if (cached && cached.until > now) return cached.kinds;
+    if (cached) return cached;
     const root = apiVersion.includes('/') ? '/apis/' : '/api/';
     const resourceList = await this.#requestOptional<ResourceList>({
       path: root + apiVersion.split('/').map(encodeURIComponent).join('/'),
@@ -146,11 +147,7 @@ export class KubeObjects extends KubeApi implements ClusterObjects {
         namespaced,
       }));
     // Do not cache a missing kind: it may appear soon, e.g. while somebody applies install/.
-    if (kinds.length > 0)
-      this.#discovered.set(apiVersion, {
-        kinds,
-        until: now + DISCOVERY_TTL_MS,
-      });
+    if (kinds.length > 0) this.#discovered.set(apiVersion, kinds);
     return kinds;
   }
 

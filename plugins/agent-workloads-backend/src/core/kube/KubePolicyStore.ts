@@ -4,6 +4,7 @@ import {
   type ObjectMeta,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError } from '@backstage/errors';
+import { LRUCache } from 'lru-cache';
 import { shareReads } from '../runtime/shareReads';
 import type { ConfigMap, PolicyCopy, PolicyFiles } from './storedObjects';
 import type { KubeApi } from './KubeApi';
@@ -23,8 +24,10 @@ export class KubePolicyStore {
   readonly #sharedPolicies = shareReads(key => this.#fetchPolicies(key));
   readonly #sharedCopies = shareReads(key => this.#fetchPolicyCopies(key));
   readonly #sharedList = shareReads(key => this.#listConfigMaps(key));
-  /** By namespace, least recently read first. */
-  readonly #lastRead = new Map<string, ConfigMap>();
+  /** By namespace. */
+  readonly #lastRead = new LRUCache<string, ConfigMap>({
+    max: MAX_KEPT_CONFIGMAPS,
+  });
 
   constructor(api: KubeApi, isConnected: (namespace: string) => boolean) {
     this.#api = api;
@@ -74,7 +77,7 @@ export class KubePolicyStore {
         namespace,
         name: POLICIES_CONFIGMAP,
       }));
-    this.#keep(namespace, configMap);
+    this.#lastRead.set(namespace, configMap);
     return {
       ...decodePolicyFiles(configMap ?? {}),
       version: configMap?.metadata.resourceVersion ?? '',
@@ -91,14 +94,6 @@ export class KubePolicyStore {
         resourceVersion === last.metadata.resourceVersion,
     );
     return isUnchanged ? last : undefined;
-  }
-
-  #keep(namespace: string, configMap: ConfigMap | undefined): void {
-    this.#lastRead.delete(namespace);
-    if (configMap) this.#lastRead.set(namespace, configMap);
-    const [oldest] = this.#lastRead.keys();
-    if (oldest && this.#lastRead.size > MAX_KEPT_CONFIGMAPS)
-      this.#lastRead.delete(oldest);
   }
 
   #listConfigMaps(namespace: string): Promise<ObjectMeta[]> {

@@ -1,4 +1,5 @@
 import type { BatchTarget } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { LRUCache } from 'lru-cache';
 import {
   getRunFiles,
   type ReadOptions,
@@ -7,6 +8,7 @@ import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermis
 import { loadAttempt } from '../../core/api/read/loadAttempt';
 import type { WorkloadSnapshot } from '../../core/api/read/WorkloadSnapshot';
 import { getErrorMessage } from '../../core/domain/text';
+import { timedBy } from '../../core/runtime/timedBy';
 import { RunFiles } from '../../core/storage/runFiles/RunFiles';
 import { toArchivedRun } from '../../core/storage/runFiles/storedRun';
 import type {
@@ -30,13 +32,14 @@ const RETRY_INTERVAL_MS = 30_000;
 /** What the steps of runs reported. That doesn't change, so each replica reads it once. */
 export class TargetResults {
   readonly #services: CoreServices;
-  readonly #cache = new Map<
-    string,
-    { until: number; result: Promise<TargetResult> }
-  >();
+  readonly #cache: LRUCache<string, Promise<TargetResult>>;
 
   constructor(services: CoreServices) {
     this.#services = services;
+    this.#cache = new LRUCache({
+      max: MAX_CACHE_ENTRIES,
+      ...timedBy(services.clock, RETRY_INTERVAL_MS),
+    });
   }
 
   get(run: WorkloadSnapshot, signal: AbortSignal): Promise<TargetResult> {
@@ -80,20 +83,14 @@ export class TargetResults {
     subject: string,
     read: () => Promise<TargetResult>,
   ): Promise<TargetResult> {
-    const now = this.#services.clock.now().getTime();
     const cached = this.#cache.get(key);
-    if (cached && now < cached.until) return cached.result;
-    const entry = {
-      until: Infinity,
-      result: read().catch((error): TargetResult => {
-        entry.until = now + RETRY_INTERVAL_MS;
-        return { message: `Can't read ${subject}: ${getErrorMessage(error)}` };
-      }),
-    };
-    this.#cache.set(key, entry);
-    const [oldest = ''] = this.#cache.keys();
-    if (this.#cache.size > MAX_CACHE_ENTRIES) this.#cache.delete(oldest);
-    return entry.result;
+    if (cached) return cached;
+    const result: Promise<TargetResult> = read().catch(error => {
+      this.#cache.set(key, result);
+      return { message: `Can't read ${subject}: ${getErrorMessage(error)}` };
+    });
+    this.#cache.set(key, result, { ttl: 0 });
+    return result;
   }
 
   async #read(

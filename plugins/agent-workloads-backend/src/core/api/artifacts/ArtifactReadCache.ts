@@ -1,4 +1,6 @@
+import { LRUCache } from 'lru-cache';
 import type { Clock } from '../../runtime/Clock';
+import { timedBy } from '../../runtime/timedBy';
 
 /** A page requests the list of files, and then each image in it. */
 const CACHE_TTL_MS = 60_000;
@@ -10,14 +12,13 @@ const MAX_CACHE_ENTRIES = 200;
  * The outcomes of gates and signed records don't depend on this cache.
  */
 export class ArtifactReadCache {
-  readonly #clock: Clock;
-  readonly #entries = new Map<
-    string,
-    { until: number; answer: Promise<unknown> }
-  >();
+  readonly #answers: LRUCache<string, Promise<unknown>>;
 
   constructor(clock: Clock) {
-    this.#clock = clock;
+    this.#answers = new LRUCache({
+      max: MAX_CACHE_ENTRIES,
+      ...timedBy(clock, CACHE_TTL_MS),
+    });
   }
 
   /** Keys of different types must differ. */
@@ -26,17 +27,11 @@ export class ArtifactReadCache {
     { isEnded }: { isEnded: boolean },
     read: () => Promise<T>,
   ): Promise<T> {
-    const now = this.#clock.now().getTime();
-    const cached = this.#entries.get(key);
-    if (cached && now < cached.until) return cached.answer as Promise<T>;
+    const cached = this.#answers.get(key);
+    if (cached) return cached as Promise<T>;
     const answer = read();
-    this.#entries.delete(key);
-    const until = isEnded ? Infinity : now + CACHE_TTL_MS;
-    this.#entries.set(key, { until, answer });
-    answer.catch(() => this.#entries.delete(key));
-    const [oldest] = this.#entries.keys();
-    if (this.#entries.size > MAX_CACHE_ENTRIES && oldest)
-      this.#entries.delete(oldest);
+    this.#answers.set(key, answer, isEnded ? { ttl: 0 } : {});
+    answer.catch(() => this.#answers.delete(key));
     return answer;
   }
 }

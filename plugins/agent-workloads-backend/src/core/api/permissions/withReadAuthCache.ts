@@ -9,7 +9,9 @@ import {
   type QueryPermissionRequest,
 } from '@backstage/plugin-permission-common';
 import DataLoader from 'dataloader';
+import { LRUCache } from 'lru-cache';
 import type { Clock } from '../../runtime/Clock';
+import { timedBy } from '../../runtime/timedBy';
 import { computeDigest } from '../../domain/digest';
 
 /** A user who loses a permission can still read for this long. */
@@ -20,8 +22,6 @@ const DENIED = { result: AuthorizeResult.DENY } as const;
 
 /** The cached results for one token. */
 interface TokenCacheEntry {
-  /** Expiry time, in epoch milliseconds. */
-  until: number;
   /** By permission. Concurrent questions go out as one call. */
   decisions?: DataLoader<QueryPermissionRequest, PolicyDecision, string>;
   user?: ReturnType<UserInfoService['getUserInfo']>;
@@ -45,22 +45,22 @@ export function withReadAuthCache({
   clock,
 }: Services & { clock: Clock }): Services {
   const cacheKeys = new WeakMap<object, string>();
-  /** The oldest first. */
-  const cache = new Map<string, TokenCacheEntry>();
+  const cache = new LRUCache<string, TokenCacheEntry>({
+    max: MAX_TOKENS,
+    ...timedBy(clock, CACHE_TTL_MS),
+  });
 
   function getCacheEntry(
     credentials: object | undefined,
   ): TokenCacheEntry | undefined {
     const cacheKey = credentials && cacheKeys.get(credentials);
     if (cacheKey === undefined) return undefined;
-    const now = clock.now().getTime();
-    for (const [key, { until }] of cache) {
-      if (until > now && cache.size <= MAX_TOKENS) break;
-      cache.delete(key);
+    if (!cache.has(cacheKey)) {
+      // Expired entries hold credentials.
+      cache.purgeStale();
+      cache.set(cacheKey, {});
     }
-    const answers = cache.get(cacheKey) ?? { until: now + CACHE_TTL_MS };
-    cache.set(cacheKey, answers);
-    return answers;
+    return cache.get(cacheKey);
   }
 
   return {

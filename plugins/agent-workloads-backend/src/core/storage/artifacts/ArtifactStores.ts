@@ -1,5 +1,6 @@
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
 import { ForwardedError, ServiceUnavailableError } from '@backstage/errors';
+import { LRUCache } from 'lru-cache';
 import type { S3Config } from '../../config/artifactsConfig';
 import { getErrorMessage } from '../../domain/text';
 import type { ClusterStore } from '../../kube/ClusterStore';
@@ -26,7 +27,10 @@ export class ArtifactStores {
   readonly #config: StoresConfig;
   readonly #clusters: readonly ClusterStore[];
   readonly #configuredStores = new Map<S3Config, S3ArtifactStore>();
-  readonly #environmentStores = new Map<string, S3ArtifactStore>();
+  /** Downloads may still use a store, so it is evicted without being closed. */
+  readonly #environmentStores = new LRUCache<string, S3ArtifactStore>({
+    max: MAX_CLIENTS,
+  });
 
   constructor(config: StoresConfig, clusters: readonly ClusterStore[]) {
     this.#config = config;
@@ -82,7 +86,7 @@ export class ArtifactStores {
 
   close(): void {
     for (const stores of [this.#configuredStores, this.#environmentStores]) {
-      stores.forEach(store => store.close());
+      for (const store of stores.values()) store.close();
       stores.clear();
     }
   }
@@ -130,12 +134,7 @@ export class ArtifactStores {
         credentials: () => readCredentials(cluster, namespace),
         source: `the Secret ${OBJECT_STORE_SECRET} in ${namespace}`,
       });
-    // The first entry is the least recently used. Downloads may still use it, so it is evicted without being closed.
-    this.#environmentStores.delete(key);
     this.#environmentStores.set(key, store);
-    const [oldest] = this.#environmentStores.keys();
-    if (this.#environmentStores.size > MAX_CLIENTS && oldest)
-      this.#environmentStores.delete(oldest);
     return store;
   }
 }
