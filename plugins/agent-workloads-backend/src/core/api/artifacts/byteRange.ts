@@ -1,8 +1,4 @@
-/** Includes both ends. */
-export interface ByteRange {
-  first: number;
-  last: number;
-}
+import { parse, type Range } from 'range-parser';
 
 /**
  * Reads one range of an object of `length` bytes from a Range header. Undefined for no range, for several, and for one
@@ -11,18 +7,9 @@ export interface ByteRange {
 export function parseRange(
   header: string | undefined,
   length: number,
-): ByteRange | undefined {
-  const [, from, to] = /^bytes=([0-9]*)-([0-9]*)$/.exec(header ?? '') ?? [];
-  if (from === undefined || to === undefined || (from === '' && to === '')) {
-    return undefined;
-  }
-  const last = length - 1;
-  const range =
-    from === ''
-      ? { first: Math.max(0, length - Number(to)), last }
-      : {
-          first: Number(from),
-          last: to === '' ? last : Math.min(Number(to), last),
-        };
-  return range.first <= range.last ? range : undefined;
+): Range | undefined {
+  if (!header) return undefined;
+  const { code, type, ranges } = parse(length, header);
+  const isOne = code === 0 && type === 'bytes' && ranges.length === 1;
+  return isOne ? ranges[0] : undefined;
 }

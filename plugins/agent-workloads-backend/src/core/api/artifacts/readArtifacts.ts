@@ -14,6 +14,7 @@ import {
   type ArtifactView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ArtifactStore } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import type { Range } from 'range-parser';
 import type { WorkloadRef, WorkloadResource } from '../permissions/resource';
 import type { AllowedWorkloads } from '../permissions/WorkloadPermissions';
 import { mapLimited } from '../../storage/runFiles/mapLimited';
@@ -21,7 +22,7 @@ import { RunFiles } from '../../storage/runFiles/RunFiles';
 import { toStoredRun } from '../../storage/runFiles/storedRun';
 import type { AttemptSnapshot } from '../read/AttemptReader';
 import { loadAttempt } from '../read/loadAttempt';
-import { parseRange, type ByteRange } from './byteRange';
+import { parseRange } from './byteRange';
 import {
   getServeOptions,
   guessContentType,
@@ -87,7 +88,7 @@ export interface OpenFile {
   /** Bytes of the whole file. */
   length: number;
   /** Set if the client asked for a part. */
-  range?: ByteRange;
+  range?: Range;
   body: Readable;
 }
 
@@ -379,7 +380,7 @@ export async function getReadableAttempt(
 async function openBody(
   store: ArtifactStore,
   file: BrowsableFile,
-  range: ByteRange | undefined,
+  range: Range | undefined,
   signal: AbortSignal,
 ): Promise<Readable> {
   const { sha256 } = file;
@@ -392,7 +393,7 @@ async function openBody(
     return toBody(bytes, range);
   }
   if (range) {
-    const header = `bytes=${range.first}-${range.last}`;
+    const header = `bytes=${range.start}-${range.end}`;
     return (await store.read(file, { signal, range: header })).body;
   }
   const { body } = await store.read(file, { signal });
@@ -403,8 +404,8 @@ async function openBody(
   return body.pipe(verified);
 }
 
-function toBody(bytes: Buffer, range: ByteRange | undefined): Readable {
-  const part = range ? bytes.subarray(range.first, range.last + 1) : bytes;
+function toBody(bytes: Buffer, range: Range | undefined): Readable {
+  const part = range ? bytes.subarray(range.start, range.end + 1) : bytes;
   return Readable.from(part.length > 0 ? [part] : []);
 }
 

@@ -20,12 +20,12 @@ export async function sendFile(
     'Content-Disposition': `${disposition}; ${formatFilenameParams(
       file.fileName,
     )}`,
-    'Content-Length': String(range ? range.last - range.first + 1 : length),
+    'Content-Length': String(range ? range.end - range.start + 1 : length),
     'Content-Security-Policy': "default-src 'none'; sandbox",
     'Content-Type': serving.contentType,
     'X-Content-Type-Options': 'nosniff',
     ...(range && {
-      'Content-Range': `bytes ${range.first}-${range.last}/${length}`,
+      'Content-Range': `bytes ${range.start}-${range.end}/${length}`,
     }),
   });
   // On a timeout, Node closes the connection.
