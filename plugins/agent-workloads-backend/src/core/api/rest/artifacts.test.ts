@@ -202,7 +202,7 @@ describe('GET …/nodes/{nodeId}/artifacts/{artifact}', () => {
       'content-type': 'text/plain; charset=utf-8',
       'content-security-policy': "default-src 'none'; sandbox",
       'x-content-type-options': 'nosniff',
-      'content-disposition': 'inline; filename="page.html"',
+      'content-disposition': 'inline; filename=page.html',
       'content-length': '25',
       'cache-control': 'private, no-store',
     });
@@ -212,7 +212,7 @@ describe('GET …/nodes/{nodeId}/artifacts/{artifact}', () => {
     const { headers } = await read('logo');
     expect(headers['content-type']).toBe('application/octet-stream');
     expect(headers['content-disposition']).toBe(
-      'attachment; filename="logo.svg"',
+      'attachment; filename=logo.svg',
     );
   });
 
@@ -220,7 +220,7 @@ describe('GET …/nodes/{nodeId}/artifacts/{artifact}', () => {
     const response = await read('shots', '?file=p1.png&download=true');
     expect(response.body).toEqual(PNG);
     expect(response.headers['content-disposition']).toBe(
-      'attachment; filename="p1.png"',
+      'attachment; filename=p1.png',
     );
   });
 

@@ -90,7 +90,7 @@ it('lets no browser run a packed file', async () => {
   });
   expect((await read('site', 'a.svg')).headers).toMatchObject({
     'content-type': 'application/octet-stream',
-    'content-disposition': 'attachment; filename="a.svg"',
+    'content-disposition': 'attachment; filename=a.svg',
   });
 });
 

@@ -1,4 +1,5 @@
 import { pipeline } from 'node:stream/promises';
+import { create as formatDisposition } from 'content-disposition';
 import type { Response } from 'express';
 import type { OpenFile } from '../artifacts/readArtifacts';
 
@@ -13,13 +14,11 @@ export async function sendFile(
 ): Promise<void> {
   const { download, idleTimeoutMs = IDLE_TIMEOUT_MS } = options;
   const { serving, range, length, body } = file;
-  const disposition = download || serving.attachment ? 'attachment' : 'inline';
+  const type = download || serving.attachment ? 'attachment' : 'inline';
   res.status(range ? 206 : 200).set({
     'Accept-Ranges': 'bytes',
     'Cache-Control': 'private, no-store',
-    'Content-Disposition': `${disposition}; ${formatFilenameParams(
-      file.fileName,
-    )}`,
+    'Content-Disposition': formatDisposition(file.fileName, { type }),
     'Content-Length': String(range ? range.end - range.start + 1 : length),
     'Content-Security-Policy': "default-src 'none'; sandbox",
     'Content-Type': serving.contentType,
@@ -36,15 +35,4 @@ export async function sendFile(
     // The headers are sent, so the status can't change. The cut connection shows that the file is incomplete.
     res.destroy();
   }
-}
-
-/** Both forms of the filename parameter: old clients understand only the first. */
-function formatFilenameParams(name: string): string {
-  const plain = name.replace(/[^-A-Za-z0-9._]/g, '_');
-  if (plain === name) return `filename="${name}"`;
-  const exact = encodeURIComponent(name).replace(
-    /['()*]/g,
-    char => `%${char.charCodeAt(0).toString(16).toUpperCase()}`,
-  );
-  return `filename="${plain}"; filename*=UTF-8''${exact}`;
 }
