@@ -1,3 +1,4 @@
+import pLimit from 'p-limit';
 import type {
   EnvironmentRef,
   EnvironmentView,
@@ -5,7 +6,7 @@ import type {
   TemplateForm,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { asError } from '../../shared/format/errors';
-import { forEachLimited } from './forEachLimited';
+import { CONCURRENCY } from './concurrency';
 import type { UpdateClients } from './useUpdateClients';
 
 /** An outdated environment, or an outdated pipeline in it. */
@@ -91,7 +92,7 @@ export async function loadTargets(
     .map(listTargets)
     .filter(({ length }) => length > 0);
   let done = 0;
-  await forEachLimited(groups, async group => {
+  await pLimit(CONCURRENCY).map(groups, async group => {
     for (const target of group) {
       signal?.throwIfAborted();
       try {

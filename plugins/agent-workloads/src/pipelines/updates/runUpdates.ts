@@ -1,8 +1,9 @@
+import pLimit from 'p-limit';
 import { PHRASES } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { splitAnswers, type ValueAnswers } from '../../fields/valueAnswers';
 import { asError } from '../../shared/format/errors';
 import type { Text } from '../../shared/hooks/useText';
-import { forEachLimited } from './forEachLimited';
+import { CONCURRENCY } from './concurrency';
 import { readForm, toEnvironmentKey } from './loadTargets';
 import { retryAtRateLimit } from './retryAtRateLimit';
 import type { UpdateClients } from './useUpdateClients';
@@ -204,8 +205,6 @@ export async function runUpdates(
   ).values()) {
     let first = queue.shift();
     while (first && !(await runGroup(first))) first = queue.shift();
-    await forEachLimited(queue, async group => {
-      await runGroup(group);
-    });
+    await pLimit(CONCURRENCY).map(queue, group => runGroup(group));
   }
 }

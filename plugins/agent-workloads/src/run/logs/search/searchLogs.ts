@@ -1,3 +1,4 @@
+import pLimit from 'p-limit';
 import { toSearchText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { asError } from '../../../shared/format/errors';
 import { hasSearchText, toShownText } from '../logRecord';
@@ -85,17 +86,13 @@ export async function searchLogs(
     }
     if (!entry.problem) used.searched += 1;
   };
-  const queue = entries.values();
-  const work = async () => {
-    for (const entry of queue) {
-      if (limit || signal.aborted) return;
-      await search(entry).catch(cause => {
-        entry.problem = asError(cause).message;
-      });
-      report(false);
-    }
-  };
-  await Promise.all(Array.from({ length: CONCURRENCY }, work));
+  await pLimit(CONCURRENCY).map(entries, async entry => {
+    if (limit || signal.aborted) return;
+    await search(entry).catch(cause => {
+      entry.problem = asError(cause).message;
+    });
+    report(false);
+  });
   if (logs.length > entries.length) limit ??= 'logs';
   report(true);
 }
