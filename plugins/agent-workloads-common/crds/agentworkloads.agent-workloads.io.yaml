@@ -431,13 +431,39 @@ spec:
                     `MissingSecret` or `OutOfMemory`. `message` has the details. Absent if the controller doesn't
                     recognize the cause. Later versions may add kinds.
                   maxLength: 64
+                messageKinds:
+                  type: array
+                  description: >-
+                    What `message` and the messages of the conditions `Succeeded` and `ResultDiffers` quote. Backstage
+                    uses it to hide values and logs from users who may not read them. Only set in a connected namespace.
+                  maxItems: 3
+                  items:
+                    type: object
+                    required: [digest, kind]
+                    properties:
+                      digest:
+                        type: string
+                        description: >-
+                          The first 16 hex digits of the message's SHA-256 digest. The entry is ignored if no message
+                          matches it.
+                        maxLength: 16
+                      kind:
+                        type: string
+                        description: >-
+                          What the message quotes. `Log`: what a step said. `Value`: a text that can contain values of
+                          the run, such as why a pod can't start. `Plain`: neither.
+                        enum: [Plain, Value, Log]
+                      unquoted:
+                        type: string
+                        description: The message up to its first quotation. Absent if `kind` is `Plain`.
+                        maxLength: 300
                 conditions:
                   type: array
                   description: >-
                     The standard Kubernetes conditions of the current attempt. For example, `kubectl wait
                     --for=condition=Succeeded` waits until it has completed. If the run fails, that command waits until
                     its timeout.
-                  maxItems: 8
+                  maxItems: 7
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [type]
                   items:

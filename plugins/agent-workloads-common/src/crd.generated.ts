@@ -215,6 +215,23 @@ export interface AgentWorkloadStatus {
    */
   causeKind?: string;
   /**
+   * What `message` and the messages of the conditions `Succeeded` and `ResultDiffers` quote. Backstage uses it to hide values and logs from users who may not read them. Only set in a connected namespace.
+   */
+  messageKinds?: {
+    /**
+     * The first 16 hex digits of the message's SHA-256 digest. The entry is ignored if no message matches it.
+     */
+    digest: string;
+    /**
+     * What the message quotes. `Log`: what a step said. `Value`: a text that can contain values of the run, such as why a pod can't start. `Plain`: neither.
+     */
+    kind: "Plain" | "Value" | "Log";
+    /**
+     * The message up to its first quotation. Absent if `kind` is `Plain`.
+     */
+    unquoted?: string;
+  }[];
+  /**
    * The standard Kubernetes conditions of the current attempt. For example, `kubectl wait --for=condition=Succeeded` waits until it has completed. If the run fails, that command waits until its timeout.
    */
   conditions?: {

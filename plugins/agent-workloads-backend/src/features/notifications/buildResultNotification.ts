@@ -28,7 +28,7 @@ import {
   type DisplayNameLookup,
   type NotificationDraft,
 } from './gateNotifications';
-import { toPublicText } from './toPublicText';
+import { toPublicReason, toPublicText } from './toPublicText';
 
 /** If a run ends sooner, its requester is probably still watching its page. */
 const LONG_RUN_THRESHOLD_MS = 60_000;
@@ -252,7 +252,7 @@ function describeGateResult(
   const end = gateEndText(
     {
       ...gate,
-      reason: gate.reason && toPublicText(run, gate.reason),
+      reason: gate.reason && toPublicReason(run, gate.reason),
       outcome: gate.resolution,
       given: approvals.map(({ by }) => by),
     },

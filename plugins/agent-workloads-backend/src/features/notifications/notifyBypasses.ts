@@ -13,7 +13,7 @@ import type { NotifierContext } from './NotifierContext';
 import { sendNotification } from './sendNotification';
 import { listAllApprovers } from './recipients';
 import { MAX_EVENT_AGE_MS, subtractMs } from './timing';
-import { toPublicText } from './toPublicText';
+import { toPublicReason } from './toPublicText';
 
 /** Tells a gate's approvers that a run went around it. Whoever rejected it would otherwise believe that nothing ran. */
 export async function notifyBypasses(
@@ -63,7 +63,7 @@ function draftBypassed(
       topic: 'gate-result',
       severity: 'high',
       title: formatNotificationTitle('Gate bypassed', run, gate),
-      description: `${toPublicText(run, reason)}. Check which steps have run.`,
+      description: `${toPublicReason(run, reason)}. Check which steps have run.`,
     }),
   };
 }

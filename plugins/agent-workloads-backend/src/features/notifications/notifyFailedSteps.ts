@@ -2,6 +2,7 @@ import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workl
 import { POLICY_ACTOR } from '../../core/domain/actions/actionRecords';
 import { formatNames } from '../../core/domain/formatNames';
 import { listFailuresAfterDecision } from '../../core/domain/run/listFailuresAfterDecision';
+import { redactName } from '../../core/domain/run/masking/redactText';
 import { getArchivedKind } from '../../core/domain/run/runKind';
 import type { AttemptRecord } from '../../core/storage/history/records';
 import {
@@ -13,7 +14,6 @@ import {
 import type { SentNotification } from './NotificationStore';
 import type { NotifierContext } from './NotifierContext';
 import { sendNotification } from './sendNotification';
-import { toPublicText } from './toPublicText';
 
 /** Tells somebody that a step of a team's workflow failed after a decision, such as a rollback. */
 export async function notifyFailedSteps(
@@ -27,7 +27,7 @@ export async function notifyFailedSteps(
   const failed = listFailuresAfterDecision(run.nodes, gates);
   if (failed.length === 0) return;
   const names = formatNames(
-    failed.map(({ displayName }) => toPublicText(run, displayName)),
+    failed.map(({ displayName }) => redactName(displayName, { values: false })),
   );
   const draft: NotificationDraft = {
     scope: buildNotificationScope('failed', run.workloadUid, `${run.attempt}`),

@@ -9,7 +9,7 @@ import { startApi } from '../../core/wiring/__testUtils__/startApi';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import { RUN_LIMITS } from '../externalRuns/limits';
 import { RunRecorders } from '../externalRuns/RunRecorders';
-import { toPublicText } from './toPublicText';
+import { toPublicReason, toPublicText } from './toPublicText';
 
 jest.setTimeout(60_000);
 
@@ -138,7 +138,7 @@ it.each([false, true])(
       message: expect.stringContaining('The Secret db-login does not exist'),
       nodes: [{ message: DEADLINE, blocked: { kind: 'MissingSecret' } }],
     });
-    expect(toPublicText(await run.getRecord(), 'Bypassed: a')).toBe(
+    expect(toPublicReason(await run.getRecord(), 'Bypassed: a')).toBe(
       'Bypassed: open the run for details',
     );
   },

@@ -6,6 +6,7 @@ import {
   redactText,
   type Disclosure,
 } from '../../domain/run/masking/redactText';
+import type { RunMessage } from '../../domain/run/masking/RunMessage';
 import type { WorkloadResource } from '../permissions/resource';
 import type { AllowedWorkloads } from '../permissions/WorkloadPermissions';
 
@@ -35,6 +36,9 @@ export function getDisclosure(
 /** Stands for a text that the caller may not see. */
 export const HIDDEN_TEXT = '*** (hidden)';
 
-export function redactMessage(message: string, disclosure: Disclosure): string {
+export function redactMessage(
+  message: RunMessage,
+  disclosure: Disclosure,
+): string {
   return redactText(message, disclosure, HIDDEN_TEXT);
 }

@@ -5,9 +5,11 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { hasFailed } from '../../domain/argo/nodes/hasFailed';
 import {
+  recognizeMessage,
   redactName,
   type Disclosure,
 } from '../../domain/run/masking/redactText';
+import { plain } from '../../domain/run/masking/RunMessage';
 import { HIDDEN_TEXT, redactMessage } from './disclosure';
 import { mapImages } from './maskValues';
 
@@ -27,7 +29,7 @@ export function redactGateName<T extends { name: string; title?: string }>(
 /** Answers become the outputs of the gate's step, and comments and a policy's reasons can quote values. */
 export function redactGate(gate: GateView, disclosure: Disclosure): GateView {
   const { reason, problem, policy, outcome, revision } = gate;
-  const redact = (text: string) => redactMessage(text, disclosure);
+  const redact = (text: string) => redactMessage(plain(text), disclosure);
   const shown = {
     ...redactGateName(gate, disclosure),
     ...(reason && { reason: redact(reason) }),
@@ -61,9 +63,11 @@ export function redactNode(node: NodeView, disclosure: Disclosure): NodeView {
     // A step that is tried again shows the message of its last try.
     const mayBeLog = !suspend && (hasFailed(step) || node.tries !== undefined);
     const isHidden = mayBeLog && !(disclosure.values && disclosure.logs);
+    const hasLog = !suspend && step.phase !== 'Pending';
+    const message = (hasLog ? recognizeMessage : plain)(step.message);
     return {
       ...step,
-      message: isHidden ? HIDDEN_TEXT : redactMessage(step.message, disclosure),
+      message: isHidden ? HIDDEN_TEXT : redactMessage(message, disclosure),
     };
   };
   const shown = { ...redact(node), tries: node.tries?.map(redact) };
@@ -89,9 +93,15 @@ export function redactEvent(event: RunEvent, disclosure: Disclosure): RunEvent {
   const { original, about, ...rest } = event;
   // Our wording of a pod's event names its image or Secret without quoting it.
   const isRaw = !disclosure.values && about.kind === 'Pod';
+  const text = (isRaw && original) || event.message;
+  // Only Argo's events repeat what a step said.
+  const isPlain = about.kind === 'Pod' || about.kind === 'AgentWorkload';
   return {
     ...rest,
     about: { ...about, step: about.step && redactName(about.step, disclosure) },
-    message: redactMessage((isRaw && original) || event.message, disclosure),
+    message: redactMessage(
+      (isPlain ? plain : recognizeMessage)(text),
+      disclosure,
+    ),
   };
 }

@@ -69,6 +69,7 @@ import {
   type ArtifactGC,
   readArtifactGC,
 } from '../../domain/argo/readArtifactGC';
+import type { MessageSource } from '../../domain/workload/messageKinds';
 import { findReplacedSteps } from './findReplacedSteps';
 import { omitReplacedFiles } from './omitReplacedFiles';
 
@@ -98,6 +99,8 @@ export interface AttemptSnapshot {
   /** Who chose what it runs, and so can't approve it. */
   authors?: readonly string[];
   view: AttemptView;
+  /** Has the kind of the view's message. */
+  status?: MessageSource;
   /** How Argo names its pods. The archive doesn't have it. */
   podNameFormat?: string;
   files: RunFolder | undefined;
@@ -264,6 +267,7 @@ function buildLiveAttempt(
     external: spec.orchestration.workflowRef,
     ...(!kind.isLaunched && { submission: run.readSubmission() }),
     authors: live.authors,
+    status,
     view: {
       ...toAttemptSummary({
         attempt,
@@ -340,6 +344,7 @@ function buildArchivedAttempt(
     external: record.spec.orchestration.workflowRef,
     submission: record.submission,
     authors: record.authors,
+    status: record.status,
     view: {
       ...toAttemptSummary(toAttemptOutline(record)),
       ...(workflow && {
@@ -383,6 +388,7 @@ function buildPlannedAttempt(
   return {
     resource: live.resource,
     workloadUid: live.uid,
+    status: workload.status,
     view: {
       attempt,
       ...computeStanding(workload.status ?? {}),

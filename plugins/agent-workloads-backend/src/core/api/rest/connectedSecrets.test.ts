@@ -10,8 +10,25 @@ import { listOperations } from '../../../schema/__testUtils__/listOperations';
 import { anEnvironment, aTemplate } from '../../../testUtils';
 import { aConnectedNamespace } from '../../../testUtils/aConnectedNamespace';
 import type { ArgoNode, Workflow } from '../../domain/argo/types';
+import type * as messages from '../../domain/run/masking/RunMessage';
 import { reconcile } from '../../reconciler/reconcile';
 import { startApi } from '../../wiring/__testUtils__/startApi';
+
+/** Makes the writers put their quotations into a sentence that looks like one without any. */
+let mockIsReworded = false;
+jest.mock('../../domain/run/masking/RunMessage', (): typeof messages => {
+  const actual = jest.requireActual<typeof messages>(
+    '../../domain/run/masking/RunMessage',
+  );
+  return {
+    ...actual,
+    quote: (words, kind, quotation) => ({
+      ...actual.quote(words, kind, quotation),
+      ...(mockIsReworded &&
+        quotation && { message: `The run was stopped at ${quotation}` }),
+    }),
+  };
+});
 
 /** Every secret ends with this, and none has a known format. */
 const MARK = 'Zq81xLw0';
@@ -416,6 +433,90 @@ it('shows no line of a log without the permission for logs', async () => {
     `Step create(0:${VALUE}): *** (hidden)`,
   );
 }, 60_000);
+
+it('shows the messages that quote nothing to everybody, also without stored kinds', async () => {
+  await deny('log.read');
+  await deny('artifact.read');
+  const expectWholeMessages = async (start: string) => {
+    const stored = api.store.workloads.get(KEY);
+    if (!stored?.status) throw new Error('There is no run');
+    const { messageKinds, ...old } = stored.status;
+    expect(messageKinds).not.toHaveLength(0);
+    expect(old.message).toContain(start);
+    for (const status of [stored.status, old]) {
+      api.store.put({ ...stored, status });
+      expect((await call('get', RUN)).body).toMatchObject({
+        message: old.message,
+        conditions: old.conditions,
+      });
+      expect((await call('get', `${RUN}/attempts/1`)).body.message).toBe(
+        old.message,
+      );
+    }
+  };
+  await expectWholeMessages('Argo has not started the run');
+  await advance('Running');
+  await expectWholeMessages('Gate approve waits for');
+  await call('post', `${RUN}/stop`, { attempt: 1, strategy: 'Stop' }).expect(
+    200,
+  );
+  await settle();
+  await expectWholeMessages('asked to stop the run');
+  await advance('Failed');
+  await expectWholeMessages('Stopped by user:default/ada');
+}, 60_000);
+
+describe('after our messages are reworded', () => {
+  beforeEach(() => {
+    mockIsReworded = true;
+  });
+  afterEach(() => {
+    mockIsReworded = false;
+  });
+
+  it('still shows no line of a log', async () => {
+    await advance('Running');
+    await advance('Failed');
+    expect((await call('get', RUN)).body.message).toMatch(
+      new RegExp(`^The run was stopped at .*${LOG_LINE}`),
+    );
+    await deny('log.read');
+    expect(await findLeaks(LOG_LINE)).toEqual([]);
+    expect(await findLeaks('messageKinds')).toEqual([]);
+    for (const path of [RUN, `${RUN}/attempts/1`])
+      expect((await call('get', path)).body.message).toBe(
+        `Step create(0:${VALUE}): *** (hidden)`,
+      );
+    expect(JSON.stringify(api.store.events)).not.toContain(LOG_LINE);
+    await deny('artifact.read');
+    expect(await findLeaks(VALUE)).toEqual([]);
+  }, 60_000);
+
+  it('still shows why a step is blocked only with the permission for values', async () => {
+    const message = `No tag ${VALUE}`;
+    await advance('Running', {
+      create: { phase: 'Pending', message, finishedAt: undefined },
+    });
+    await deny('log.read');
+    expect((await call('get', RUN)).body.blocked).toBe(
+      `The run was stopped at ${message}`,
+    );
+    await deny('artifact.read');
+    expect((await call('get', RUN)).body.blocked).toBe(
+      'Step create(0:***) can’t start: *** (hidden)',
+    );
+    expect(await findLeaks(VALUE)).toEqual([]);
+  }, 60_000);
+
+  it('masks the secrets in the stored text', async () => {
+    await advance('Failed', {
+      create: { displayName: `create(0:given${MARK})` },
+    });
+    expect(api.store.workloads.get(KEY)?.status?.messageKinds).toMatchObject([
+      { kind: 'Log', unquoted: 'Step create(0:***)' },
+    ]);
+  });
+});
 
 it('keeps the hidden values that a form sends back', async () => {
   await advance('Failed');

@@ -1,7 +1,9 @@
 import type { AttemptView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { maskRunMessage } from '../../domain/run/masking/RunMessage';
+import { readStatusMessage } from '../../domain/workload/messageKinds';
 import type { WorkloadRef } from '../permissions/resource';
 import type { CallContext } from '../../wiring/createCoreServices';
-import { getAttemptMask } from '../read/getAttemptMask';
+import { getAttemptMask, isConnectedAttempt } from '../read/getAttemptMask';
 import {
   CONTENT_PERMISSIONS,
   getDisclosure,
@@ -22,7 +24,7 @@ export async function getAttemptView(
     ...snapshot.view,
     ...(snapshot.hasPipelineChanged?.() && { pipelineChanged: true }),
   };
-  if (snapshot.kind?.usesConnection) {
+  if (isConnectedAttempt(context, snapshot)) {
     const access = await context.permissions.authorize(
       context.credentials,
       CONTENT_PERMISSIONS,
@@ -33,7 +35,10 @@ export async function getAttemptView(
       redactNode(maskNodeValues(node, mask), disclosure),
     );
     view.message &&= redactMessage(
-      maskSentence(view.message, mask),
+      maskRunMessage(
+        readStatusMessage(snapshot.status ?? {}, view.message),
+        text => maskSentence(text, mask),
+      ),
       disclosure,
     );
   }

@@ -11,9 +11,11 @@ import { isDoneBefore } from '../../domain/gate/doneBefore';
 import { listPendingApprovers } from '../../domain/gate/evaluateGate';
 import { listSecretValues } from '../../domain/run/masking/listSecretValues';
 import { hasLoopItem } from '../../domain/run/masking/loopItems';
+import { plain } from '../../domain/run/masking/RunMessage';
 import { isStartGate } from '../../domain/run/start/startGateId';
 import { toKubeTimestamp } from '../../domain/time';
 import { findBlockedMessage } from '../../domain/workload/blockedStep';
+import { readStatusMessage } from '../../domain/workload/messageKinds';
 import { computeStanding } from '../../domain/workload/standing';
 import type { SearchValues } from '../../domain/workload/toSearchValues';
 import { findWriteRefusal } from '../../kube/namespaces/requireNamespace';
@@ -68,7 +70,8 @@ export function toWorkloadSummary(
   const connection = context.getConnection?.(resource);
   const disclosure = disclose(snapshot, context);
   const redact = (text: string | undefined) =>
-    text && redactMessage(text, disclosure);
+    text && redactMessage(readStatusMessage(status, text), disclosure);
+  const writeProblem = findWriteProblem(snapshot);
   return withoutUndefined({
     ...toResourceView(resource),
     uid: snapshot.uid,
@@ -102,7 +105,9 @@ export function toWorkloadSummary(
     ...computeStanding(status),
     wait: showRunWait(snapshot, { ...context, disclosure }),
     argoPhase: status.argoPhase,
-    message: redact(findWriteProblem(snapshot) ?? status.message),
+    message: writeProblem
+      ? redactMessage(plain(writeProblem), disclosure)
+      : redact(status.message),
     // The status of a running outside run has none until it reaches a gate.
     progress: parseProgress(
       status.progress ?? (workflowRef && snapshot.workflow?.status?.progress),
@@ -172,7 +177,10 @@ export function toWorkloadDetail(
     spec: { ...spec },
     conditions: (status.conditions ?? []).map(condition => ({
       ...condition,
-      message: redactMessage(condition.message, disclosure),
+      message: redactMessage(
+        readStatusMessage(status, condition.message),
+        disclosure,
+      ),
     })),
     attempts,
     writeProblem: findWriteProblem(snapshot),

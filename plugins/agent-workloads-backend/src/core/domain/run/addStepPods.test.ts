@@ -150,5 +150,5 @@ it.each([
 ])('names an exit handler that failed with %j', (message, expected) => {
   const { run, step } = read({}, { message });
   expect(step?.title).toBe('bye (exit handler)');
-  expect(describeEndingSteps(run)).toBe(expected);
+  expect(describeEndingSteps(run)?.message).toBe(expected);
 });

@@ -219,7 +219,9 @@ it.each<[string, Row[]]>([
 ])('names the step of an exit handler made of %s', (_, rows) => {
   const run = read([['', 'Pod Succeeded'], ...rows]);
   expect(run.graph.at(-1)?.title).toBe('notify (exit handler)');
-  expect(describeEndingSteps(run)).toBe('Step notify (exit handler): no route');
+  expect(describeEndingSteps(run)?.message).toBe(
+    'Step notify (exit handler): no route',
+  );
 });
 
 const items = (phases: string[]) =>
@@ -233,7 +235,7 @@ it('counts the failed items of a loop, and a tolerated step', () => {
     ['[1]', 'StepGroup Failed'],
     ...items(['Failed', 'Succeeded', 'Failed']),
   ]);
-  expect(describeEndingSteps(run)).toBe(
+  expect(describeEndingSteps(run)?.message).toBe(
     'index: 2 of 3 failed. Step lint failed without ending the run',
   );
 });
@@ -248,7 +250,7 @@ it('names the failures of a run that completed', () => {
     { phase: 'Succeeded' },
   );
   expect(run.endedBy).toEqual([]);
-  expect(describeToleratedSteps(run)).toBe(
+  expect(describeToleratedSteps(run)?.message).toBe(
     'In index, 1 of 2 failed: index(1:t.1). Step lint failed without ending the run',
   );
 });
@@ -262,7 +264,9 @@ it('tells steps of one name apart, and counts the items that never reached them'
     ['.region(1:us).deploy', 'Pod Succeeded'],
     ['.region(2:ap).skip', 'Pod Succeeded'],
   ]);
-  expect(describeEndingSteps(run)).toBe('region / deploy: 1 of 3 failed');
+  expect(describeEndingSteps(run)?.message).toBe(
+    'region / deploy: 1 of 3 failed',
+  );
 });
 
 it('counts a step once, however often it was tried', () => {

@@ -8,6 +8,12 @@ import {
   isExitHandlerStep,
 } from './addStepTitles';
 import { listStepFailures, type StepFailure } from './listStepFailures';
+import {
+  joinMessages,
+  plain,
+  quote,
+  type RunMessage,
+} from './masking/RunMessage';
 import type { Run } from './Run';
 
 /** Items can be whole objects. A longer list would fill a phone's screen, and the page below it names them too. */
@@ -29,7 +35,7 @@ export function findEndingStep(run: FailedRun): NodeView | undefined {
 }
 
 /** Says which steps ended a run, and which others failed. Undefined if no step ended it. */
-export function describeEndingSteps(run: FailedRun): string | undefined {
+export function describeEndingSteps(run: FailedRun): RunMessage | undefined {
   const last = findEndingStep(run);
   if (!last) return undefined;
   const formatName = createNameFormatter(run);
@@ -43,10 +49,12 @@ export function describeEndingSteps(run: FailedRun): string | undefined {
   );
   const toleratedNames = formatNames(tolerated.map(formatName));
   const first = ending.find(({ nodeIds }) => nodeIds.includes(last.id));
-  return joinSentences([
-    first?.loop
-      ? `${first.loop.name}: ${first.nodeIds.length} of ${first.loop.total} failed`
-      : describeStep(last, formatName(last.id)),
+  const opening = first?.loop
+    ? plain(
+        `${first.loop.name}: ${first.nodeIds.length} of ${first.loop.total} failed`,
+      )
+    : describeStep(last, formatName(last.id));
+  const rest = joinSentences([
     ...ending.map(failure => failure !== first && countFailedItems(failure)),
     others.length > 0 &&
       `${others.length === 1 ? 'Step' : 'Steps'} ${formatNames(
@@ -61,20 +69,24 @@ export function describeEndingSteps(run: FailedRun): string | undefined {
           : `${tolerated.length === 1 ? 'Step' : 'Steps'} ${toleratedNames}`
       } failed without ending the run`,
   ]);
+  return joinMessages(opening, rest);
 }
 
-/** `redactText` finds a quoted log by the words before the step's name, so only a message without one can omit them. */
-export function describeStep(step: NodeView, name: string): string {
+export function describeStep(step: NodeView, name: string): RunMessage {
   if (step.blocked)
-    return `Step ${name} couldn’t start: ${formatBlockedStep(step.blocked)}`;
-  if (!step.message) return `${name} failed`;
+    return quote(
+      `Step ${name} couldn’t start`,
+      'Value',
+      formatBlockedStep(step.blocked),
+    );
+  if (!step.message) return plain(`${name} failed`);
   const [, code] = EXIT_CODE.exec(step.message) ?? [];
-  if (code) return `${name} failed with exit code ${code}`;
-  return `Step ${name}: ${step.message}`;
+  if (code) return plain(`${name} failed with exit code ${code}`);
+  return quote(`Step ${name}`, 'Log', step.message);
 }
 
 /** Names the failed steps of a run that completed anyway. Undefined if it has none. */
-export function describeToleratedSteps(run: FailedRun): string | undefined {
+export function describeToleratedSteps(run: FailedRun): RunMessage | undefined {
   const tolerated = listStepFailures(run.graph, []).filter(
     ({ effect }) => effect === 'Tolerated',
   );
@@ -128,8 +140,11 @@ function createNameFormatter(run: FailedRun): (id: string) => string {
   };
 }
 
-function joinSentences(sentences: ReadonlyArray<string | false>): string {
-  return sentences
-    .flatMap(text => text || [])
-    .reduce((text, next) => `${text.replace(/\.$/, '')}. ${next}`);
+function joinSentences(
+  sentences: ReadonlyArray<string | false>,
+): RunMessage | undefined {
+  const [first, ...others] = sentences.flatMap(text =>
+    text ? plain(text) : [],
+  );
+  return first && joinMessages(first, ...others);
 }

@@ -62,7 +62,7 @@ describe('runs recorded from Argo', () => {
 
   it('say why a step is tried again', () => {
     const { graph } = read(recorded(retriedRunning));
-    expect(describeRetriedStep(graph)).toBe(
+    expect(describeRetriedStep(graph)?.message).toBe(
       'Step s failed once and is tried again: Exit code 3',
     );
     expect(

@@ -1,5 +1,4 @@
 import type { NodeView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { redactText } from '../run/masking/redactText';
 import {
   describeBlockedStep,
   findBlockerOtherThanLock,
@@ -52,13 +51,14 @@ describe('blockedText', () => {
     ],
     ['nothing if all can start', [step('b', 'Pending')], undefined],
   ])('tells of %s', (_, steps, text) => {
-    expect(describeBlockedStep(steps)).toBe(text);
+    expect(describeBlockedStep(steps)?.message).toBe(text);
   });
 });
 
 describe('the readers of the stored message', () => {
   const write = (message: string) =>
-    describeBlockedStep([step('b', 'Pending', { blocked: { message } })]) ?? '';
+    describeBlockedStep([step('b', 'Pending', { blocked: { message } })])
+      ?.message ?? '';
   const missing = write('The Secret key does not exist');
 
   it('tell a lock from other causes', () => {
@@ -69,16 +69,5 @@ describe('the readers of the stored message', () => {
 
   it('find a lasting cause', () => {
     expect(findLastingBlocker(statusOf(missing))?.message).toBe(missing);
-  });
-
-  it("don't take it for a log", () => {
-    expect(redactText(missing, { values: true, logs: false }, '…')).toBe(
-      missing,
-    );
-    const ended = missing.replace('can’t', 'couldn’t');
-    expect(redactText(ended, { values: true, logs: false }, '…')).toBe(ended);
-    expect(redactText(ended, { values: false, logs: true }, '…')).toBe(
-      'Step b couldn’t start: …',
-    );
   });
 });

@@ -3,6 +3,7 @@ import type {
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { INVALID_PROPOSAL_PREFIX } from './gates/invalidProposal';
+import { quote, type RunMessage } from '../run/masking/RunMessage';
 import type { Run } from '../run/Run';
 import { getLastTry } from '../run/stepLog';
 import { findLastingCause } from '../argo/pods/findLastingCause';
@@ -19,7 +20,7 @@ export function findBlockedStep(
 ): NodeView | undefined {
   const blocked = steps.filter(step => step.blocked && isPending(step));
   return (
-    blocked.find(step => findLastingCause(formatBlocker(step))) ??
+    blocked.find(step => findLastingCause(formatBlocker(step).message)) ??
     blocked.find(hasStartProblem) ??
     blocked[0]
   );
@@ -28,24 +29,27 @@ export function findBlockedStep(
 /** What the status says about {@link findBlockedStep}. */
 export function describeBlockedStep(
   steps: readonly NodeView[],
-): string | undefined {
+): RunMessage | undefined {
   const step = findBlockedStep(steps);
   return step && formatBlocker(step);
 }
 
 /** True if a step is or was blocked, and not just queued for a lock. */
 export function hasStartProblem(step: NodeView): boolean {
-  return Boolean(step.blocked) && !LOCK_WAIT_PATTERN.test(formatBlocker(step));
+  return (
+    Boolean(step.blocked) &&
+    !LOCK_WAIT_PATTERN.test(formatBlocker(step).message)
+  );
 }
 
 /** Argo starts no step until it has created the run's volume claims, and waits while a quota refuses them. */
 export function describeBlockedClaim({
   phase,
   message = '',
-}: Pick<Run, 'phase' | 'message'>): string | undefined {
+}: Pick<Run, 'phase' | 'message'>): RunMessage | undefined {
   return phase === 'Pending' &&
     message.startsWith('Waiting for a PVC to be created')
-    ? `Argo has not started the run: ${message}`
+    ? quote('Argo has not started the run', 'Value', message)
     : undefined;
 }
 
@@ -100,8 +104,10 @@ export function isPending(step: NodeView): boolean {
   return getLastTry(step).phase === 'Pending';
 }
 
-function formatBlocker({ displayName, blocked }: NodeView): string {
-  return `Step ${displayName} can’t start: ${
-    blocked && formatBlockedStep(blocked)
-  }`;
+function formatBlocker({ displayName, blocked }: NodeView): RunMessage {
+  return quote(
+    `Step ${displayName} can’t start`,
+    'Value',
+    blocked && formatBlockedStep(blocked),
+  );
 }

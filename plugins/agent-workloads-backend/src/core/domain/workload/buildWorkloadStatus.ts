@@ -8,6 +8,7 @@ import { isLogArtifact } from '../run/stepLog';
 import { buildGateRecords } from './gates/gateStatus';
 import { describeInvalidProposal } from './gates/invalidProposal';
 import { toKubeTimestamp } from '../time';
+import { buildMessageKinds } from './messageKinds';
 import { RUN_RETRIED, type ObservedWorkload } from './observed';
 import { buildStatusSummary } from './statusSummary';
 import { isSuspended, computePhase } from './phase';
@@ -69,6 +70,7 @@ export function buildWorkloadStatus(
   );
   const runRequests = requestNextRound(observed, { ...base, phase });
   const { state, standing = state } = computeStanding({ phase, conditions });
+  const message = truncate(outcome.message, 1024);
   return withoutUndefined({
     ...base,
     runRequests,
@@ -82,7 +84,11 @@ export function buildWorkloadStatus(
     phase,
     // Only for kubectl, which can't derive it.
     state: standing,
-    message: truncate(outcome.message, 1024),
+    message,
+    // Whoever may read a run of an environment sees its whole messages.
+    messageKinds: observed.kind.usesConnection
+      ? buildMessageKinds(outcome.written, { ...base, message, conditions })
+      : undefined,
     causeKind: outcome.causeKind,
     conditions,
     gates,

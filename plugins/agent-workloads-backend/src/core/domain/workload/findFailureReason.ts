@@ -10,6 +10,8 @@ import type { Problem } from '../pipeline/problem';
 import { REQUEST_LOST_MESSAGE } from '../gate/restore/lostActions';
 import { describeEndingSteps } from '../run/describeStepFailures';
 import { findRetryProblem } from '../run/findRetryProblem';
+import { recognizeMessage } from '../run/masking/redactText';
+import { plain, quote, type RunMessage } from '../run/masking/RunMessage';
 import { hasExceededTimeout } from '../run/runTime';
 import { describeEmergencyStop } from './stop';
 import {
@@ -20,16 +22,19 @@ import { formatNames } from '../formatNames';
 import { listFailuresAfterDecision } from '../run/listFailuresAfterDecision';
 import { wasStoppedOutside } from './phase';
 
+/** Why a run failed. `code` becomes the reason of the condition `Succeeded`. */
+export type Failure = Problem & RunMessage;
+
 /** Returns why the run failed. Undefined if it did not. */
 export function findFailureReason(
   observed: ObservedWorkload,
   { phase, gates }: { phase: Phase; gates: readonly WorkloadGate[] },
-): Problem | undefined {
+): Failure | undefined {
   if (phase !== 'Failed') return undefined;
-  const problem = (code: string, message: string): Problem => ({
+  const problem = (code: string, message: string): Failure => ({
     code,
     field: '',
-    message,
+    ...plain(message),
   });
   if (observed.stage === 'lost')
     return problem(
@@ -81,7 +86,8 @@ export function findFailureReason(
     observed.kind.enforcesLimits && observed.run?.shutdown && !observed.stop
       ? findRetryProblem(observed.run)
       : undefined;
-  if (retryProblem) return retryProblem;
+  // It can start with a step's error.
+  if (retryProblem) return { ...retryProblem, kind: 'Log', unquoted: '' };
   const emergency = describeEmergencyStop(observed.stop, observed.stops);
   if (observed.run?.shutdown && emergency) return problem('Stopped', emergency);
   const limit = observed.spec.timeouts.execution;
@@ -103,7 +109,7 @@ export function findFailureReason(
       'ExecutionTimeout',
       `The run was stopped because its steps took longer than ${limit} s`,
     );
-  return problem('RunFailed', describeRunFailure(observed));
+  return { code: 'RunFailed', field: '', ...describeRunFailure(observed) };
 }
 
 function describeRefusal(
@@ -120,29 +126,35 @@ function describePlainRetry(nodeId: string): string {
   return `plain retry doesn't open it again. Run argo retry with --restart-successful --node-field-selector id=${nodeId}`;
 }
 
-function describeRunFailure({ run, kind, attempt }: ObservedWorkload): string {
-  if (!run) return 'The run failed';
+function describeRunFailure({
+  run,
+  kind,
+  attempt,
+}: ObservedWorkload): RunMessage {
+  if (!run) return plain('The run failed');
   const step = run.graph.find(({ id }) => id === run.endedBy[0]);
   if (!kind.isLaunched && attempt > 1 && step?.suspend?.isGate)
-    return `The gate ${step.displayName} has failed, and a ${describePlainRetry(
-      step.id,
-    )}`;
-  return (
-    describeEndingSteps(run) ??
-    (run.message && explainMissingTemplate(run.message)) ??
-    (run.shutdown ? 'The run was stopped in Argo' : 'The run failed')
-  );
+    return plain(
+      `The gate ${step.displayName} has failed, and a ${describePlainRetry(step.id)}`,
+    );
+  const steps = describeEndingSteps(run);
+  if (steps) return steps;
+  if (run.message) return explainArgoMessage(run.message);
+  return plain(run.shutdown ? 'The run was stopped in Argo' : 'The run failed');
 }
 
-/** Argo quotes the name, which a notification would take for a value and leave out. */
-function explainMissingTemplate(message: string): string {
+/** Argo quotes the name of a missing template, which a notification would take for a value and leave out. */
+function explainArgoMessage(message: string): RunMessage {
   const [, cluster, name] =
     /^(cluster)?workflowtemplates?\.argoproj\.io "([a-z0-9.-]+)" not found$/.exec(
       message,
     ) ?? [];
-  return name
-    ? `The ${cluster ? 'Cluster' : ''}WorkflowTemplate ${name} doesn't exist`
-    : message;
+  if (name)
+    return plain(
+      `The ${cluster ? 'Cluster' : ''}WorkflowTemplate ${name} doesn't exist`,
+    );
+  const known = recognizeMessage(message);
+  return { ...known, unquoted: known.unquoted || 'The run failed' };
 }
 
 /** The failures that a rejection, a successful rollback or another waiting gate would hide from the run's message. */
@@ -150,14 +162,16 @@ export function describeLaterFailures(
   { run, kind }: ObservedWorkload,
   gates: readonly WorkloadGate[],
   failure: Problem | undefined,
-): string | undefined {
+): RunMessage | undefined {
   if (!run || !kind.allowsRollback) return undefined;
   const steps = listFailuresAfterDecision(run.graph, gates);
   const named = new Set(failure?.code === 'RunFailed' ? run.endedBy : []);
   const hidden = steps.find(({ id }) => !named.has(id));
   if (!hidden) return undefined;
   const names = formatNames(steps.map(({ displayName }) => displayName));
-  return `After the decision, ${names} failed. Step ${hidden.displayName}: ${
-    hidden.message ?? hidden.phase
-  }`;
+  return quote(
+    `After the decision, ${names} failed. Step ${hidden.displayName}`,
+    'Log',
+    hidden.message ?? hidden.phase,
+  );
 }

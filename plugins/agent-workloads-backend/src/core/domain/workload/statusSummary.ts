@@ -15,8 +15,19 @@ import {
   STEP_BLOCKED,
 } from './blockedStep';
 import { createStatusMask } from '../run/masking/runSecrets';
+import {
+  joinMessages,
+  maskRunMessage,
+  plain,
+  quote,
+  type RunMessage,
+} from '../run/masking/RunMessage';
 import { describeToleratedSteps } from '../run/describeStepFailures';
-import { describeLaterFailures, findFailureReason } from './findFailureReason';
+import {
+  describeLaterFailures,
+  findFailureReason,
+  type Failure,
+} from './findFailureReason';
 import { describeRetriedStep, STEP_RETRIED } from '../run/retriedStep';
 import { NOTHING_FOUND, listNothingFoundSummaries } from './nothingFound';
 import type { ObservedWorkload } from './observed';
@@ -61,6 +72,8 @@ export interface StatusSummary {
   message: string;
   conditions: NewCondition[];
   causeKind?: string;
+  /** The messages that can be about steps, with their kinds. */
+  written: RunMessage[];
 }
 
 interface StatusSnapshot {
@@ -75,10 +88,9 @@ export function buildStatusSummary(
   snapshot: StatusSnapshot,
 ): StatusSummary {
   const failure = findFailureReason(observed, snapshot);
-  const message = buildStatusMessage(observed, snapshot, failure);
   const later = describeLaterFailures(observed, snapshot.gates, failure);
   const undone = describeUndoneDecision(observed, snapshot);
-  const difference = [undone, later].filter(Boolean).join('. ');
+  const difference = undone ? joinMessages(undone, later) : later;
   const cause = observed.run
     ? findStepCause(observed.run, failure)
     : { kind: snapshot.status.causeKind };
@@ -87,14 +99,18 @@ export function buildStatusSummary(
       ? observed.run && describeToleratedSteps(observed.run)
       : // The message of a run that its steps ended already names the others.
         failure?.code !== 'RunFailed' && later;
-  const addition = [cause.sentence, undone, otherFailures]
-    .filter(Boolean)
-    .join('. ');
+  const message = joinMessages(
+    failure ?? buildStatusMessage(observed, snapshot),
+    cause.sentence,
+    undone,
+    otherFailures,
+  );
+  const result = describeResult(observed, snapshot.phase, failure);
   const conditions = [
     buildAcceptedCondition(observed),
     buildWorkflowCreatedCondition(observed),
     ...buildApprovedCondition(snapshot.gates),
-    buildSucceededCondition(observed, snapshot.phase, failure),
+    conditionBuilder('Succeeded')(result.status, result.reason, result.message),
     ...buildTamperedCondition(observed),
     ...buildEvidenceChangedCondition(
       observed.gates.filter(isOpenGate),
@@ -106,7 +122,7 @@ export function buildStatusSummary(
           conditionBuilder('ResultDiffers')(
             'True',
             undone ? DECISION_UNDONE : STEP_FAILED,
-            difference,
+            difference.message,
           ),
         ]
       : []),
@@ -114,9 +130,10 @@ export function buildStatusSummary(
   const mask = createStatusMask(observed.run);
   return {
     causeKind: cause.kind,
-    message: mask(
-      addition ? `${message.replace(/\.$/, '')}. ${addition}` : message,
-    ),
+    message: mask(message.message),
+    written: [message, result, difference ?? []]
+      .flat()
+      .map(each => maskRunMessage(each, mask)),
     conditions: conditions.map(condition => ({
       ...condition,
       message: mask(condition.message),
@@ -128,10 +145,10 @@ export function buildStatusSummary(
 function describeUndoneDecision(
   { gates }: ObservedWorkload,
   { phase, gates: records }: StatusSnapshot,
-): string | undefined {
+): RunMessage | undefined {
   const changed = records.find(hasChangedAfterApproval);
   if (changed && phase === 'Completed')
-    return describeChangeAfterApproval(changed);
+    return plain(describeChangeAfterApproval(changed));
   const undone = records.find(
     ({ state, nodeId }) =>
       state === 'Bypassed' &&
@@ -140,7 +157,7 @@ function describeUndoneDecision(
           gate.nodeId === nodeId && (gate.inherited ?? findRejection(gate)),
       ),
   );
-  return undone && describeGateEnd(undone);
+  return undone && plain(describeGateEnd(undone));
 }
 
 /** Builds conditions of one type. */
@@ -242,38 +259,39 @@ function buildApprovedCondition(
   return last ? [condition('True', 'Approved', last.reason ?? 'Approved')] : [];
 }
 
-function buildSucceededCondition(
+/** What the condition `Succeeded` says. */
+function describeResult(
   observed: ObservedWorkload,
   phase: Phase,
-  failure: Problem | undefined,
-): NewCondition {
+  failure: Failure | undefined,
+): Pick<NewCondition, 'status' | 'reason'> & RunMessage {
   const { run, gates, effectProblem } = observed;
-  const condition = conditionBuilder('Succeeded');
-  if (phase === 'Completed')
-    return { type: 'Succeeded', status: 'True', ...describeCompletion(gates) };
-  if (phase === 'Failed')
-    return condition(
-      'False',
-      failure?.code ?? 'RunFailed',
-      failure?.message ?? 'The run failed',
-    );
+  if (phase === 'Completed') {
+    const { reason, message } = describeCompletion(gates);
+    return { status: 'True', reason, ...plain(message) };
+  }
+  if (failure) return { ...failure, status: 'False', reason: failure.code };
+  const unknown = (reason: string, message: RunMessage) => ({
+    ...message,
+    status: 'Unknown' as const,
+    reason,
+  });
   const proposalError = findProposalError(observed);
-  if (proposalError)
-    return condition('Unknown', INVALID_PROPOSAL, proposalError);
+  if (proposalError) return unknown(INVALID_PROPOSAL, plain(proposalError));
   if (effectProblem?.isHold)
-    return condition('Unknown', effectProblem.code, effectProblem.message);
+    return unknown(effectProblem.code, plain(effectProblem.message));
   if (run?.nodesProblem)
-    return condition('Unknown', 'NodesOutOfReach', run.nodesProblem);
+    return unknown('NodesOutOfReach', plain(run.nodesProblem));
   const stopping = describePendingStop(observed);
-  if (stopping) return condition('Unknown', 'Stopping', stopping);
-  const blocked =
-    findGateOpenBlocker(observed) ??
-    describePausedAction(gates) ??
-    (run && (describeBlockedClaim(run) ?? describeBlockedStep(run.graph)));
-  if (blocked) return condition('Unknown', STEP_BLOCKED, blocked);
+  if (stopping) return unknown('Stopping', plain(stopping));
+  const atGate = findGateOpenBlocker(observed) ?? describePausedAction(gates);
+  const blocked = atGate
+    ? plain(atGate)
+    : run && (describeBlockedClaim(run) ?? describeBlockedStep(run.graph));
+  if (blocked) return unknown(STEP_BLOCKED, blocked);
   const retried = run && describeRetriedStep(run.graph);
-  if (retried) return condition('Unknown', STEP_RETRIED, retried);
-  return condition('Unknown', phase, 'The run has not ended');
+  if (retried) return unknown(STEP_RETRIED, retried);
+  return unknown(phase, plain('The run has not ended'));
 }
 
 /** Reason and message of a run that completed. */
@@ -312,13 +330,34 @@ function buildTamperedCondition(observed: ObservedWorkload): NewCondition[] {
   return [{ type: 'GateTampered', status: 'True', reason, message }];
 }
 
+/** The message of a run that hasn't failed. */
 function buildStatusMessage(
   observed: ObservedWorkload,
+  snapshot: StatusSnapshot,
+): RunMessage {
+  const { run } = observed;
+  const own = describeControllerState(observed, snapshot);
+  if (own !== undefined || !run) return plain(own ?? 'Creating the Workflow');
+  if (run.phase === 'Pending')
+    return quote('Argo has not started the run', 'Value', run.message);
+  if (run.isAwaitingStart) return plain('The run is about to start');
+  if (run.suspended)
+    return plain(
+      'The whole run is suspended in Argo, so no further step starts',
+    );
+  return (
+    describeBlockedStep(run.graph) ??
+    describeRetriedStep(run.graph) ??
+    plain('Running')
+  );
+}
+
+/** What the controller has to say about the run itself and its gates. It never repeats what a step said. */
+function describeControllerState(
+  observed: ObservedWorkload,
   { phase, gates }: StatusSnapshot,
-  failure: Problem | undefined,
-): string {
+): string | undefined {
   const { problems } = observed;
-  if (failure) return failure.message;
   if (phase === 'Completed')
     return [
       describeCompletion(observed.gates).message,
@@ -329,7 +368,7 @@ function buildStatusMessage(
   if (!observed.run)
     return observed.nameTaken
       ? buildNameTakenProblem(observed).message
-      : 'Creating the Workflow';
+      : undefined;
   if (observed.run.nodesProblem) return observed.run.nodesProblem;
   const blocker =
     describeReadOnlyLeftover(observed) ??
@@ -341,20 +380,9 @@ function buildStatusMessage(
     return (record && describeGate(gate, record)) ?? [];
   });
   if (messages.length > 0) return messages.join('; ');
-  if (isStartOverdue(observed.run, observed.now))
-    return describeUnclaimedRun(observed.run);
-  if (observed.run.phase === 'Pending')
-    return `Argo has not started the run${
-      observed.run.message ? `: ${observed.run.message}` : ''
-    }`;
-  if (observed.run.isAwaitingStart) return 'The run is about to start';
-  if (observed.run.suspended)
-    return 'The whole run is suspended in Argo, so no further step starts';
-  return (
-    describeBlockedStep(observed.run.graph) ??
-    describeRetriedStep(observed.run.graph) ??
-    'Running'
-  );
+  return isStartOverdue(observed.run, observed.now)
+    ? describeUnclaimedRun(observed.run)
+    : undefined;
 }
 
 /** The run waits for a write that was planned before its connection became read-only. */

@@ -7,6 +7,7 @@ import { findFailureKind } from '../argo/pods/findFailureKind';
 import type { Problem } from '../pipeline/problem';
 import { describeStep, findEndingStep } from '../run/describeStepFailures';
 import { wasInterrupted } from '../run/listStepFailures';
+import type { RunMessage } from '../run/masking/RunMessage';
 import type { Run } from '../run/Run';
 import { getLastTry } from '../run/stepLog';
 import { findBlockedStep, hasStartProblem, isPending } from './blockedStep';
@@ -26,7 +27,7 @@ export function describeCauseKind(
 export function findStepCause(
   run: Run,
   failure: Problem | undefined,
-): { kind?: string; sentence?: string } {
+): { kind?: string; sentence?: RunMessage } {
   const { graph, nodes } = run;
   if (!failure) return { kind: findBlockedStep(graph)?.blocked?.kind };
   if (!REASONS.includes(failure.code)) return {};

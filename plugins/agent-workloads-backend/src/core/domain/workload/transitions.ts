@@ -5,6 +5,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isStartGate } from '../run/start/startGateId';
 import { describeGateEnd } from '../gate/resolution';
+import { findStoredMessage } from './messageKinds';
 
 /** A status change that is worth an event. */
 export interface Transition {
@@ -49,7 +50,10 @@ function listConditionTransitions(
       return [{ type: 'Warning', reason, message }];
     if (type === 'GateTampered')
       return [{ type: 'Warning', reason: type, message }];
-    if (type === 'ResultDiffers') return [{ type: 'Warning', reason, message }];
+    if (type === 'ResultDiffers')
+      return [
+        { type: 'Warning', reason, message: withoutQuotation(after, message) },
+      ];
     return [];
   });
 }
@@ -94,7 +98,18 @@ function listPhaseTransitions(
     {
       type: phase === 'Failed' ? 'Warning' : 'Normal',
       reason: phase,
-      message: `Attempt ${attempt ?? 1}: ${message}`,
+      message: `Attempt ${attempt ?? 1}: ${withoutQuotation(after, message)}`,
     },
   ];
+}
+
+/** An event outlasts the message that it repeats and the kind of that, so nothing could hide its quotation later. */
+function withoutQuotation(
+  status: AgentWorkloadStatus,
+  message: string,
+): string {
+  const stored = findStoredMessage(status, message);
+  return stored && stored.kind !== 'Plain'
+    ? `${stored.unquoted}: see the workload's status`
+    : message;
 }

@@ -200,6 +200,26 @@ export const CRD_SCHEMAS = {
           "causeKind": {
             "maxLength": 64
           },
+          "messageKinds": {
+            "items": {
+              "properties": {
+                "digest": {
+                  "maxLength": 16
+                },
+                "kind": {
+                  "enum": [
+                    "Plain",
+                    "Value",
+                    "Log"
+                  ]
+                },
+                "unquoted": {
+                  "maxLength": 300
+                }
+              }
+            },
+            "maxItems": 3
+          },
           "conditions": {
             "items": {
               "properties": {
@@ -231,7 +251,7 @@ export const CRD_SCHEMAS = {
                 "observedGeneration": {}
               }
             },
-            "maxItems": 8
+            "maxItems": 7
           },
           "runRequests": {
             "items": {

@@ -1,12 +1,16 @@
 import { describeKubeEvent } from '../../argo/pods/describeKubeEvent';
-import { redactText } from './redactText';
+import { recognizeMessage, redactText, type Disclosure } from './redactText';
+import { joinMessages, plain, quote } from './RunMessage';
+
+const NO_LOGS = { values: true, logs: false };
+const NO_VALUES = { values: false, logs: true };
+
+const redact = (text: string, disclosure: Disclosure) =>
+  redactText(recognizeMessage(text), disclosure, '…');
 
 it.each([
   ['Step pay: No account 4711', 'Step pay: …'],
-  [
-    'Attempt 2: Step pay: a\nb. Step mail also failed',
-    'Attempt 2: Step pay: …',
-  ],
+  ['Step pay: a\nb. Step mail also failed', 'Step pay: …'],
   [
     'Step pay failed once and is tried again: 4711',
     'Step pay failed once and is tried again: …',
@@ -17,7 +21,7 @@ it.each([
   ['Step pay can’t start: No such image', undefined],
   ['The gate was rejected by user:default/ada: Too early', undefined],
 ])('hides the log in %j', (text, shown = text) => {
-  expect(redactText(text, { values: true, logs: false }, '…')).toBe(shown);
+  expect(redact(text, NO_LOGS)).toBe(shown);
 });
 
 it.each([
@@ -34,7 +38,39 @@ it.each([
   ['"4711" is invalid', '…'],
   ["Gate ok can't be approved, because it's too late", undefined],
 ])('hides the values in %j', (text, shown = text) => {
-  expect(redactText(text, { values: false, logs: true }, '…')).toBe(shown);
+  expect(redact(text, NO_VALUES)).toBe(shown);
+});
+
+it.each([
+  'deploy failed: LOG LINE',
+  'deploy failed with LOG LINE',
+  'deploy failed. LOG LINE',
+  'Step deploy said LOG LINE',
+  'The run failed with LOG LINE',
+  'LOG LINE',
+])('hides all of %j, whose form is unknown', text => {
+  expect(redact(text, NO_LOGS)).toBe('…');
+  expect(redact(text, NO_VALUES)).toBe('…');
+  expect(redact(text, { values: true, logs: true })).toBe(text);
+});
+
+it('shows joined sentences up to the first quotation that has to be hidden', () => {
+  const stopped = plain('Stopped by ada.');
+  const blocked = quote('a is stuck', 'Value', 'VALUE');
+  const failed = quote('b broke', 'Log', 'LOG');
+  const show = (...rest: Array<typeof failed>) =>
+    [NO_LOGS, NO_VALUES].map(disclosure =>
+      redactText(joinMessages(stopped, ...rest), disclosure, '…'),
+    );
+  const hidden = 'Stopped by ada. a is stuck: …';
+  expect(show(blocked, plain('Fix it'))).toEqual([
+    'Stopped by ada. a is stuck: VALUE. Fix it',
+    hidden,
+  ]);
+  expect(show(blocked, failed)).toEqual([hidden, hidden]);
+  expect(show(failed, blocked)).toEqual(
+    Array(2).fill('Stopped by ada. b broke: …'),
+  );
 });
 
 it.each(['WorkflowFailed', 'WorkflowNodeFailed', 'WorkflowNodeError'])(
@@ -48,8 +84,6 @@ it.each(['WorkflowFailed', 'WorkflowNodeFailed', 'WorkflowNodeError'])(
     });
     expect(text).not.toContain(reason);
     expect(text).toContain('4711');
-    expect(redactText(text, { values: true, logs: false }, '…')).not.toContain(
-      '4711',
-    );
+    expect(redact(text, NO_LOGS)).toMatch(/^The (run|step) failed: …$/);
   },
 );
