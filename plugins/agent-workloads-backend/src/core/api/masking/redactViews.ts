@@ -63,8 +63,10 @@ export function redactNode(node: NodeView, disclosure: Disclosure): NodeView {
     // A step that is tried again shows the message of its last try.
     const mayBeLog = !suspend && (hasFailed(step) || node.tries !== undefined);
     const isHidden = mayBeLog && !(disclosure.values && disclosure.logs);
-    const hasLog = !suspend && step.phase !== 'Pending';
-    const message = (hasLog ? recognizeMessage : plain)(step.message);
+    const message = (suspend ? plain : recognizeMessage)(step.message);
+    // A pending step has no log yet, but Kubernetes can name values in any form.
+    if (step.phase === 'Pending' && message.kind === 'Log')
+      message.kind = 'Value';
     return {
       ...step,
       message: isHidden ? HIDDEN_TEXT : redactMessage(message, disclosure),

@@ -447,7 +447,10 @@ it('shows the messages that quote nothing to everybody, also without stored kind
       api.store.put({ ...stored, status });
       expect((await call('get', RUN)).body).toMatchObject({
         message: old.message,
-        conditions: old.conditions,
+        conditions: expect.arrayContaining(
+          // That one quotes the tightened terms.
+          old.conditions?.filter(({ type }) => type !== 'Accepted') ?? [],
+        ),
       });
       expect((await call('get', `${RUN}/attempts/1`)).body.message).toBe(
         old.message,
