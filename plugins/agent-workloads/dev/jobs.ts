@@ -35,6 +35,7 @@ const aCronWorkflow = (
     uid: `${name}-${age}`,
     state,
     createdAt: inHours(-age),
+    beganAt: inHours(-age),
   })),
   parameters: [
     { name: 'database', value: 'orders' },

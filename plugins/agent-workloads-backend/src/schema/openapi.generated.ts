@@ -2697,7 +2697,7 @@ export const spec = {
             "name": "q",
             "in": "query",
             "allowReserved": true,
-            "description": "Returns only workloads of which one attempt matches every word: their name, objective or pipeline contains it, or they have an Argo Workflow or a pod with this name. The eighth word and all after it count as one phrase. `workflow/NAME` finds the run of exactly that Workflow. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked. `name=value` and `name: value` match that parameter with that whole value or its first words. In attempts that were archived by version 0.7 or earlier, they match by the value alone.",
+            "description": "Returns only workloads of which one attempt matches every word: their name, objective or pipeline contains it, or they have an Argo Workflow or a pod with this name. The eighth word and all after it count as one phrase. `workflow/NAME` finds the run of exactly that Workflow. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked. `name=value` and `name: value` match that parameter with that whole value or its first words. Right after an upgrade, a search can answer 503 until the backend has indexed the attempts that version 0.7 or earlier archived.",
             "schema": {
               "type": "string",
               "maxLength": 200
@@ -3778,7 +3778,7 @@ export const spec = {
             "name": "masked",
             "in": "query",
             "allowReserved": true,
-            "description": "If true, masks the secrets in a text as in the run's logs. Fails for files above 8 MiB. Otherwise the file is exact.",
+            "description": "If true, masks the secrets in a text as in the run's logs. Fails for files above 8 MiB, and for those with secrets that aren't UTF-8. Otherwise the file is exact.",
             "schema": {
               "type": "boolean",
               "default": false
@@ -7475,7 +7475,8 @@ export const spec = {
                       "name",
                       "uid",
                       "state",
-                      "createdAt"
+                      "createdAt",
+                      "beganAt"
                     ],
                     "properties": {
                       "name": {
@@ -8531,6 +8532,7 @@ export const spec = {
           "state",
           "attempt",
           "createdAt",
+          "beganAt",
           "gates",
           "archived"
         ],
@@ -14788,7 +14790,8 @@ export const spec = {
                 "name",
                 "uid",
                 "state",
-                "createdAt"
+                "createdAt",
+                "beganAt"
               ],
               "properties": {
                 "name": {
@@ -14980,7 +14983,8 @@ export const spec = {
                 "name",
                 "uid",
                 "state",
-                "createdAt"
+                "createdAt",
+                "beganAt"
               ],
               "properties": {
                 "name": {

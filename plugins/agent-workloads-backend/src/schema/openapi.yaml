@@ -734,7 +734,7 @@ paths:
         - { name: mine, in: query, allowReserved: true, description: 'If true, returns only workloads whose latest attempt the caller started, or that the caller or one of their groups owns.', schema: { type: boolean } }
         - { name: startedByMe, in: query, allowReserved: true, description: "If true, returns only workloads whose latest attempt the caller started, and runs that they submitted in Argo, according to its labels.", schema: { type: boolean } }
         - { name: waitingForMe, in: query, allowReserved: true, description: "If true, returns only workloads with a waiting gate that the caller can decide. If false, only those with a waiting gate that the caller can't decide.", schema: { type: boolean } }
-        - { name: q, in: query, allowReserved: true, description: "Returns only workloads of which one attempt matches every word: their name, objective or pipeline contains it, or they have an Argo Workflow or a pod with this name. The eighth word and all after it count as one phrase. `workflow/NAME` finds the run of exactly that Workflow. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked. `name=value` and `name: value` match that parameter with that whole value or its first words. In attempts that were archived by version 0.7 or earlier, they match by the value alone.", schema: { type: string, maxLength: 200 } }
+        - { name: q, in: query, allowReserved: true, description: "Returns only workloads of which one attempt matches every word: their name, objective or pipeline contains it, or they have an Argo Workflow or a pod with this name. The eighth word and all after it count as one phrase. `workflow/NAME` finds the run of exactly that Workflow. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked. `name=value` and `name: value` match that parameter with that whole value or its first words. Right after an upgrade, a search can answer 503 until the backend has indexed the attempts that version 0.7 or earlier archived.", schema: { type: string, maxLength: 200 } }
         - { name: withParameters, in: query, allowReserved: true, description: 'If true, the workloads of connected namespaces have their `parameters`.', schema: { type: boolean } }
         - { name: sort, in: query, allowReserved: true, description: 'The field to sort by. A leading `-` sorts in descending order. With `-began`, the workload whose latest attempt began last comes first.', schema: { type: string, enum: [created, -created, began, -began, name, -name, owner, -owner, pipeline, -pipeline, state, -state, deadline, -deadline], default: -created } }
         - { name: cursor, in: query, allowReserved: true, description: The `nextCursor` of the previous page. Omit it to get the first page., schema: { type: string, maxLength: 1024 } }
@@ -990,7 +990,7 @@ paths:
       parameters:
         - { name: file, in: query, allowReserved: true, description: 'The path of a file inside a directory artifact or an archive, as in `file` in the list of artifacts.', schema: { type: string, maxLength: 512 } }
         - { name: download, in: query, allowReserved: true, description: 'If true, tells the browser to save the response as a file instead of displaying it.', schema: { type: boolean, default: false } }
-        - { name: masked, in: query, allowReserved: true, description: "If true, masks the secrets in a text as in the run's logs. Fails for files above 8 MiB. Otherwise the file is exact.", schema: { type: boolean, default: false } }
+        - { name: masked, in: query, allowReserved: true, description: "If true, masks the secrets in a text as in the run's logs. Fails for files above 8 MiB, and for those with secrets that aren't UTF-8. Otherwise the file is exact.", schema: { type: boolean, default: false } }
       responses:
         '200': { description: The whole content of the file., content: { '*/*': { schema: { type: string, format: binary } } } }
         '206': { description: The part of the file that the `Range` header selects., content: { '*/*': { schema: { type: string, format: binary } } } }
@@ -2006,7 +2006,7 @@ components:
                 description: Up to five finished runs, most recently started first.
                 items:
                   type: object
-                  required: [name, uid, state, createdAt]
+                  required: [name, uid, state, createdAt, beganAt]
                   properties:
                     name: { type: string, description: The name of the run's workload. }
                     uid: { type: string, description: The Kubernetes UID of the run's workload. }
@@ -2280,7 +2280,7 @@ components:
     WorkloadSummary:
       type: object
       description: An overview of a workload, which is a task that a pipeline runs, and of its current attempt.
-      required: [cluster, namespace, name, uid, objective, pipeline, phase, state, attempt, createdAt, gates, archived]
+      required: [cluster, namespace, name, uid, objective, pipeline, phase, state, attempt, createdAt, beganAt, gates, archived]
       properties:
         cluster: { type: string, description: 'The cluster that the workload is in, by its name in app-config.' }
         namespace: { type: string, description: The Kubernetes namespace that the workload is in. }
@@ -4038,7 +4038,7 @@ components:
           description: Up to five finished runs, most recently started first.
           items:
             type: object
-            required: [name, uid, state, createdAt]
+            required: [name, uid, state, createdAt, beganAt]
             properties:
               name: { type: string, description: The name of the run's workload. }
               uid: { type: string, description: The Kubernetes UID of the run's workload. }

@@ -7,6 +7,7 @@ import type {
   PolicyEvaluator,
   PolicyVerdict,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { listEvaluations } from './listEvaluations';
 import type { Workflow } from '../core/domain/argo/types';
 import type { DomainSettings } from '../core/domain/workload/settings';
 import {
@@ -103,7 +104,7 @@ export function aCluster(
   // The action runner reads the evidence too.
   const { getArtifactStore } = services;
   services.getArtifactStore = ref => artifacts.store ?? getArtifactStore(ref);
-  const { history, gateEvaluations } = services;
+  const { history } = services;
   if (options.ownPolicy)
     ports.pipelinePolicies = { evaluate: options.ownPolicy };
   if (options.metrics) ports.metrics = options.metrics;
@@ -145,7 +146,7 @@ export function aCluster(
     answers,
     artifacts,
     /** Ended gates, as trials of policies see them. */
-    cases: () => gateEvaluations.listNewest(100, '9999'),
+    cases: () => listEvaluations(services.db),
     status,
     gate,
     condition: (type: string) =>

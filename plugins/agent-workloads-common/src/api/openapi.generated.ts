@@ -2353,7 +2353,7 @@ export interface components {
                      * Format: date-time
                      * @description When its latest attempt began.
                      */
-                    beganAt?: string;
+                    beganAt: string;
                 }[];
             }[];
             /** @description True if some runs of these pipelines may be hidden from the caller. */
@@ -2852,7 +2852,7 @@ export interface components {
              * Format: date-time
              * @description When the attempt started, or until then, when it was requested. A retry and the approval of a start gate both count as a start. The UI dates and sorts its lists by it.
              */
-            beganAt?: string;
+            beganAt: string;
             /** @description In a list with `q`, the latest attempt that matches the search, if that is an earlier one. */
             matchedAttempt?: {
                 /** @description The number of that attempt. */
@@ -5201,7 +5201,7 @@ export interface components {
                  * Format: date-time
                  * @description When its latest attempt began.
                  */
-                beganAt?: string;
+                beganAt: string;
             }[];
         };
         /** @description One page of the list of scheduled jobs. */
@@ -5283,7 +5283,7 @@ export interface components {
                  * Format: date-time
                  * @description When its latest attempt began.
                  */
-                beganAt?: string;
+                beganAt: string;
             }[];
             /** @description True if the connected namespace's `excludedRuns` matches it, so only its runs that reach a gate are recorded. */
             isExcluded?: boolean;
@@ -6971,7 +6971,7 @@ export interface operations {
                 startedByMe?: boolean;
                 /** @description If true, returns only workloads with a waiting gate that the caller can decide. If false, only those with a waiting gate that the caller can't decide. */
                 waitingForMe?: boolean;
-                /** @description Returns only workloads of which one attempt matches every word: their name, objective or pipeline contains it, or they have an Argo Workflow or a pod with this name. The eighth word and all after it count as one phrase. `workflow/NAME` finds the run of exactly that Workflow. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked. `name=value` and `name: value` match that parameter with that whole value or its first words. In attempts that were archived by version 0.7 or earlier, they match by the value alone. */
+                /** @description Returns only workloads of which one attempt matches every word: their name, objective or pipeline contains it, or they have an Argo Workflow or a pod with this name. The eighth word and all after it count as one phrase. `workflow/NAME` finds the run of exactly that Workflow. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked. `name=value` and `name: value` match that parameter with that whole value or its first words. Right after an upgrade, a search can answer 503 until the backend has indexed the attempts that version 0.7 or earlier archived. */
                 q?: string;
                 /** @description If true, the workloads of connected namespaces have their `parameters`. */
                 withParameters?: boolean;
@@ -7458,7 +7458,7 @@ export interface operations {
                 file?: string;
                 /** @description If true, tells the browser to save the response as a file instead of displaying it. */
                 download?: boolean;
-                /** @description If true, masks the secrets in a text as in the run's logs. Fails for files above 8 MiB. Otherwise the file is exact. */
+                /** @description If true, masks the secrets in a text as in the run's logs. Fails for files above 8 MiB, and for those with secrets that aren't UTF-8. Otherwise the file is exact. */
                 masked?: boolean;
             };
             header?: never;

@@ -1,7 +1,6 @@
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { DividedList } from '../shared/components/DividedList';
 import { RelativeTime } from '../shared/components/Times';
-import { getRunDate } from '../shared/getRunDate';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { DurationBar } from './DurationBar';
@@ -62,7 +61,7 @@ export const RunList = ({
               run={run}
               values={valuesByRun.get(run)}
               facts={[
-                <RelativeTime at={getRunDate(run)} short />,
+                <RelativeTime at={run.beganAt} short />,
                 !hidesLauncher && formatLauncher(t, run),
                 getId(run),
               ]}

@@ -7,7 +7,6 @@ import { EntityLink } from '../shared/components/EntityLink';
 import { Muted } from '../shared/components/Muted';
 import { ProgressBar } from '../shared/components/ProgressBar';
 import { RelativeTime, Elapsed } from '../shared/components/Times';
-import { getRunDate } from '../shared/getRunDate';
 import { useIsNarrow } from '../shared/hooks/useIsNarrow';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
@@ -165,7 +164,7 @@ export const WorkloadTable = (props: {
       width: longest ? 120 : 152,
       render: ({ startedAt, finishedAt, batch, ...run }) => (
         <>
-          <RelativeTime at={getRunDate(run)} before={finishedAt} short />
+          <RelativeTime at={run.beganAt} before={finishedAt} short />
           {startedAt && finishedAt && !longest && !(batch && batches) && (
             <Muted as="div">
               <TimerIcon

@@ -1,5 +1,4 @@
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { getRunDate } from '../shared/getRunDate';
 
 /** Sort key: runs that wait for this user, then for others, then the rest. */
 function getPriority({ gates }: WorkloadSummary): number {
@@ -20,8 +19,7 @@ export function selectLatestRuns(
   return [...byKey.values()]
     .sort(
       (a, b) =>
-        getPriority(a) - getPriority(b) ||
-        getRunDate(b).localeCompare(getRunDate(a)),
+        getPriority(a) - getPriority(b) || b.beganAt.localeCompare(a.beganAt),
     )
     .slice(0, limit);
 }

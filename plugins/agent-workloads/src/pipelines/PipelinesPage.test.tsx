@@ -205,6 +205,7 @@ it('shows results and unfinished runs, and says what is hidden or unreadable', a
             uid: 'u',
             state: 'Failed',
             createdAt: '2026-11-20T12:00:00Z',
+            beganAt: '2026-11-20T12:00:00Z',
           },
         ],
       },

@@ -3,7 +3,6 @@ import type {
   WorkloadSummary,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { selectLatestRuns } from '../list/selectLatestRuns';
-import { getRunDate } from '../shared/getRunDate';
 
 /**
  * Adds the runs that only the cluster has to the first page of the archive: the unfinished ones, and those that have
@@ -16,9 +15,7 @@ export function mergeRuns(
 ): WorkloadSummary[] {
   // Older ones are on the archive's later pages.
   const last = archive.nextCursor ? archive.items.at(-1) : undefined;
-  const recent = ended.filter(
-    run => !last || getRunDate(run) > getRunDate(last),
-  );
+  const recent = ended.filter(run => !last || run.beganAt > last.beganAt);
   const runs = new Map<string, WorkloadSummary>();
   for (const run of [...unfinished, ...recent, ...archive.items])
     if (run.attempt >= (runs.get(run.uid)?.attempt ?? 0))

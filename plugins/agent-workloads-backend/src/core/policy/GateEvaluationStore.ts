@@ -455,7 +455,6 @@ export class GateEvaluationStore {
     clusterUid: string,
     { namespace, pipeline }: PipelineKey,
     limit: number,
-    before?: string,
   ): AsyncGenerator<GateEvaluation[]> {
     let last: GateEvaluationRow | undefined;
     for (let remaining = limit; remaining > 0; remaining -= PAGE_SIZE) {
@@ -463,7 +462,6 @@ export class GateEvaluationStore {
         .where({ cluster_uid: clusterUid, namespace, pipeline })
         .orderBy(NEWEST_FIRST)
         .limit(Math.min(remaining, PAGE_SIZE));
-      if (before) page.where('at', '<', before);
       if (last)
         page.whereRaw(AFTER_CURSOR_SQL, [
           last.at,
@@ -479,17 +477,6 @@ export class GateEvaluationStore {
       if (rows.length < PAGE_SIZE) return;
       last = rows.at(-1);
     }
-  }
-
-  /** The newest evaluations of all pipelines. */
-  async listNewest(limit: number, before: string): Promise<GateEvaluation[]> {
-    const records: string[] = await this.#withVerdict()
-      .whereNot('outcome', 'Open')
-      .where('at', '<', before)
-      .orderBy('at', 'desc')
-      .limit(limit)
-      .pluck('record');
-    return records.map(parseGateEvaluation);
   }
 
   async prune(before: Date): Promise<void> {

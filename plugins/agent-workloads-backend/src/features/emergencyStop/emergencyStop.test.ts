@@ -7,6 +7,7 @@ import {
   agentWorkloadNamespaceConditions,
   createAgentWorkloadNamespaceConditionalDecision,
 } from '../../core/api/permissions/policyConditions';
+import { listEvaluations } from '../../testUtils/listEvaluations';
 import { aTemplate, aWorkload } from '../../testUtils';
 import {
   PROPOSE,
@@ -140,8 +141,7 @@ it('lists a rejection under a stop as decided, and tries no policy on it', async
   expect((await portal.call('get', '/gates/decided')).body.items).toMatchObject(
     [{ name: run.name, outcome: 'Rejected', by: ['user:default/grace'] }],
   );
-  const { gateEvaluations } = portal.api.services;
-  expect(await gateEvaluations.listNewest(10, '9999')).toEqual([]);
+  expect(await listEvaluations(portal.api.services.db)).toEqual([]);
 });
 
 it('moves a deadline by the time under stops, and counts overlapping stops once', async () => {

@@ -1,5 +1,6 @@
 import { NO_DEADLINE } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ForwardedError } from '@backstage/errors';
+import { listEvaluations } from '../../testUtils/listEvaluations';
 import type { Connection } from '../../core/domain/pipeline/connected/Connection';
 import { AccessDeniedError } from '../../core/storage/artifacts/AccessDeniedError';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
@@ -154,7 +155,7 @@ it("keeps a team's gates out of policy trials", async () => {
   const { services, store, decide } = await start();
   await decide();
   const { gateEvaluations } = services;
-  expect(await gateEvaluations.listNewest(1, NO_DEADLINE)).toHaveLength(1);
+  expect(await listEvaluations(services.db)).toHaveLength(1);
   const key = { namespace: REF.namespace, pipeline: REF.name };
   const pages = gateEvaluations.listRecent(store.clusterUid, key, 1);
   expect((await pages.next()).done).toBe(true);

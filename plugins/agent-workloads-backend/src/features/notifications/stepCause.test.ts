@@ -1,4 +1,3 @@
-import type { AgentWorkloadStatus } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { mockCredentials } from '@backstage/backend-test-utils';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import request from 'supertest';
@@ -23,17 +22,10 @@ let api: Awaited<ReturnType<typeof startApi>>;
 afterEach(() => api.stop());
 
 /** An outside run with one step. */
-async function setUp({ hasOldCrd = false } = {}) {
+async function setUp() {
   api = await startApi();
   const { store, services, clock } = api;
   store.connections.set('demo', aConnectedNamespace({ showAllRuns: true }));
-  if (hasOldCrd) {
-    const replace = store.replaceStatus.bind(store);
-    store.replaceStatus = (
-      seen,
-      { causeKind: _, ...status }: AgentWorkloadStatus,
-    ) => replace(seen, status);
-  }
   const recorder = new RunRecorders(services, store, {
     limits: RUN_LIMITS,
     enqueue() {},
@@ -116,33 +108,28 @@ async function setUp({ hasOldCrd = false } = {}) {
   };
 }
 
-it.each([false, true])(
-  'keeps the cause after a deadline (older CRD: %s)',
-  async hasOldCrd => {
-    const run = await setUp({ hasOldCrd });
-    await run.argo('Pending');
-    await run.argo('Pending', NO_SECRET);
-    const live = run.getStatus();
-    expect(describeCauseKind(live)).toBe(
-      hasOldCrd ? undefined : 'missing Secret',
-    );
-    expect(toPublicText(await run.getRecord(), live?.message ?? '', live)).toBe(
-      'Step dump can’t start: missing Secret',
-    );
+it('keeps the cause after a deadline', async () => {
+  const run = await setUp();
+  await run.argo('Pending');
+  await run.argo('Pending', NO_SECRET);
+  const live = run.getStatus();
+  expect(describeCauseKind(live)).toBe('missing Secret');
+  expect(toPublicText(await run.getRecord(), live?.message ?? '', live)).toBe(
+    'Step dump can’t start: missing Secret',
+  );
 
-    await run.argo('Failed', DEADLINE);
-    expect(await run.getPublicText()).toBe(
-      'Step dump couldn’t start: missing Secret',
-    );
-    expect(await run.getAttempt()).toMatchObject({
-      message: expect.stringContaining('The Secret db-login does not exist'),
-      nodes: [{ message: DEADLINE, blocked: { kind: 'MissingSecret' } }],
-    });
-    expect(toPublicReason(await run.getRecord(), 'Bypassed: a')).toBe(
-      'Bypassed: open the run for details',
-    );
-  },
-);
+  await run.argo('Failed', DEADLINE);
+  expect(await run.getPublicText()).toBe(
+    'Step dump couldn’t start: missing Secret',
+  );
+  expect(await run.getAttempt()).toMatchObject({
+    message: expect.stringContaining('The Secret db-login does not exist'),
+    nodes: [{ message: DEADLINE, blocked: { kind: 'MissingSecret' } }],
+  });
+  expect(toPublicReason(await run.getRecord(), 'Bypassed: a')).toBe(
+    'Bypassed: open the run for details',
+  );
+});
 
 it('keeps what only events told after a Replace, for those who may see values', async () => {
   const run = await setUp();

@@ -21,13 +21,11 @@ export function toPublicText(
   status: AgentWorkloadStatus = run.status,
 ): string {
   if (!getArchivedKind(run).usesConnection) return message;
-  // An older CRD drops the kind from a live status.
-  const source = status.causeKind ? status : run.status;
   const isAboutCause =
     status.phase === 'Failed'
       ? message === status.message
       : message.startsWith('Step ');
-  const kind = isAboutCause ? describeCauseKind(source) : undefined;
+  const kind = isAboutCause ? describeCauseKind(status) : undefined;
   const hint = kind ?? HINT;
   const text = redactText(
     readStatusMessage(status, message),
@@ -36,7 +34,7 @@ export function toPublicText(
   );
   const isClear =
     text.endsWith(hint) ||
-    SELF_EXPLAINING_KINDS.includes(source.causeKind ?? '');
+    SELF_EXPLAINING_KINDS.includes(status.causeKind ?? '');
   return kind && !isClear ? `${text} (${kind})` : text;
 }
 

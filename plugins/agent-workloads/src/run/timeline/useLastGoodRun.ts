@@ -4,7 +4,6 @@ import type {
   WorkloadDetail,
   WorkloadSummary,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { getRunDate } from '../../shared/getRunDate';
 import { useServerQuery } from '../../shared/hooks/useServerQuery';
 
 /** A completed attempt of a run. */
@@ -40,12 +39,12 @@ export function useLastGoodRun(workload: WorkloadDetail, shown: AttemptView) {
       const others = pages
         .flatMap(({ items }) => items)
         .filter(({ uid }) => uid !== workload.uid)
-        .map(run => ({ run, attempt: run.attempt, date: getRunDate(run) }));
+        .map(run => ({ run, attempt: run.attempt, date: run.beganAt }));
       return [...ownAttempts, ...others]
         .filter(({ date }) => !until || Date.parse(date) <= Date.parse(until))
         .sort((a, b) => Date.parse(b.date) - Date.parse(a.date))[0];
     };
-    const start = shown.startedAt ?? getRunDate(workload);
+    const start = shown.startedAt ?? workload.beganAt;
     return (await findNewest(start)) ?? (await findNewest()) ?? null;
   });
 }

@@ -4,7 +4,6 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Link } from '@backstage/core-components';
 import { useTheme } from '@material-ui/core/styles';
-import { getRunDate } from '../getRunDate';
 import { useLinks } from '../hooks/useLinks';
 import { useText } from '../hooks/useText';
 import { useTimeFormat } from '../hooks/useTimeFormat';
@@ -44,7 +43,7 @@ export function ResultTiles({
         {runs.map(run => {
           const tone = getRunTone(run);
           const label = `${t(getStateText(run))} · ${timeFormat.exact(
-            getRunDate(run),
+            run.beganAt,
           )}`;
           return (
             <Link
@@ -64,8 +63,7 @@ export function ResultTiles({
         })}
       </ButtonRow>
       <Muted as="div" small style={{ marginTop: 2 }}>
-        {t(getStateText(latest))} ·{' '}
-        <RelativeTime at={getRunDate(latest)} short />
+        {t(getStateText(latest))} · <RelativeTime at={latest.beganAt} short />
       </Muted>
     </>
   );

@@ -152,7 +152,8 @@ function findWriteProblem({
 }: WorkloadSnapshot): string | undefined {
   if (isFinalPhase(status.phase)) return undefined;
   return store
-    ? findWriteRefusal(store, resource.namespace)?.message
+    ? (findWriteRefusal(store, resource.namespace)?.message ??
+        store.manifestProblem)
     : unfollowedReason;
 }
 
