@@ -217,6 +217,17 @@ module.exports = {
       to: { path: `${DOMAIN}/[^/]+/` },
     },
     {
+      name: 'services-are-declared',
+      comment:
+        "A function takes its folder's services, and not all of the core's. Add what it needs to the folder's services.ts.",
+      severity: 'error',
+      from: {
+        path: `(${API}|${FEATURES})/[^/]+/`,
+        pathNot: [`(${API}|${FEATURES})/[^/]+/services[.]ts$`, TESTS],
+      },
+      to: { path: `${CORE}/wiring/createCoreServices[.]ts$` },
+    },
+    {
       name: 'features-meet-in-index',
       comment: 'A feature uses only what another one exports in its index.ts.',
       severity: 'error',

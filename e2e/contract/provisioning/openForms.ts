@@ -27,7 +27,8 @@ import {
 import { SILENT } from '../engine/connect';
 
 type Portal = Parameters<typeof createApplyAction>[0];
-type Context = Parameters<typeof getEnvironment>[0];
+type Context = Parameters<typeof getEnvironment>[0] &
+  Parameters<typeof previewNetwork>[0];
 
 /** What an administrator shares with all environments of a cluster. */
 export interface SharedServices {

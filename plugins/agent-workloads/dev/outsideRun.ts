@@ -197,6 +197,7 @@ export function anOutsideRun(
       connection: { argoUrl: ARGO_URL },
       external: { workflowName: 'terraform-x7k2p', creator: 'ci-bot' },
       createdAt: OPENED_AT,
+      beganAt: OPENED_AT,
       archived: false,
       spec: {},
       workflowArtifacts: {},

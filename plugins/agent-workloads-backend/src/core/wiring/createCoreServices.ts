@@ -15,10 +15,7 @@ import { loadResources } from '../api/read/loadResources';
 import { ApproverValidator } from '../api/callers/ApproverValidator';
 import { AttemptReader } from '../api/read/AttemptReader';
 import { ActiveViewers } from '../api/callers/ActiveViewers';
-import {
-  CallerResolver,
-  type CallOptions,
-} from '../api/callers/CallerResolver';
+import { CallerResolver } from '../api/callers/CallerResolver';
 import type { ReplacementSource } from '../api/read/withReplacement';
 import { readGateFacts } from '../reconciler/readGateFacts';
 import type { RelatedWorkloadSource } from '../reconciler/relatedWorkloads';
@@ -75,11 +72,8 @@ export interface CoreOptions {
   edges: Edges;
 }
 
-/** What every feature gets. It has no approver's credentials. */
+/** The `services.ts` of each feature and API folder picks from these. They include no approver's credentials. */
 export type CoreServices = ReturnType<typeof createCoreServices>;
-
-/** The services, and who is calling. */
-export type CallContext = CoreServices & CallOptions;
 
 /** Declares each service of the core once. A service gets those before it. */
 export function createCoreServices(

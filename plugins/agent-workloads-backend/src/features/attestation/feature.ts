@@ -1,13 +1,13 @@
 import type { Signer } from './Signer';
 import { DownloadLimiter } from '../../core/api/rest/DownloadLimiter';
 import { parseAttemptParams } from '../../core/api/rest/requestParams';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { AttestationServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { signGateRecord } from './signGateRecord';
 
 /** Signs the records of decided gates for auditors. `signer` is undefined if the config has no key. */
 export function initAttestation(
-  services: CoreServices,
+  services: AttestationServices,
   extensions: ExtensionRegistry,
   signer: Signer | undefined,
 ): void {

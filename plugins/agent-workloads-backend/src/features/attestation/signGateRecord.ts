@@ -30,7 +30,7 @@ import {
 } from '../../core/domain/gate/resolution';
 import { toKubeTimestamp } from '../../core/domain/time';
 import type { RunFiles } from '../../core/storage/runFiles/RunFiles';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { AttestationServices } from './services';
 import { buildGateStatement, type Subject } from './buildGateStatement';
 import { hashFiles } from './hashFiles';
 import {
@@ -41,7 +41,7 @@ import type { Signer } from './Signer';
 
 /** For callers who may read the workload and its artifacts. Throws a ConflictError unless the whole record can be verified. */
 export async function signGateRecord(
-  services: CoreServices,
+  services: AttestationServices,
   signer: Signer | undefined,
   ref: AttemptRef & { nodeId: string },
   { credentials, signal }: ReadOptions,

@@ -10,7 +10,7 @@ import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { listOwnedWorkflows } from '../../core/reconciler/findRun';
 import { createControllerService } from '../../core/runtime/createControllerService';
 import type { Service } from '../../core/runtime/Service';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { BatchServices } from './services';
 import type { BatchReader } from './BatchReader';
 import type { BatchRecord } from './BatchStore';
 
@@ -25,7 +25,7 @@ const STOPPED: StartHold = {
     'Its batch was stopped. To start it anyway, select Stop and then Run again',
 };
 
-type Options = CoreServices & { reader: BatchReader };
+type Options = BatchServices & { reader: BatchReader };
 
 /** Limits how many workloads of a batch run at a time. Only a cluster's leader starts runs, so no lock is needed. */
 export class BatchQueue {

@@ -8,7 +8,7 @@ import type { LiveWorkload } from '../../core/api/read/LiveWorkloads';
 import type { WorkloadSnapshot } from '../../core/api/read/WorkloadSnapshot';
 import { verifyLaunchRequester } from '../../core/domain/workload/seals/launch';
 import { computeSpecDigest } from '../../core/domain/workload/spec';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { BatchServices } from './services';
 import { PullRequestStore, type WorkloadPullRequest } from '../pullRequests';
 import { BatchStore, type BatchRecord, type TargetRecord } from './BatchStore';
 import { getRunState, type RunState } from './getRunState';
@@ -36,9 +36,29 @@ const MAX_CACHE_LAG_MS = 30_000;
 export class BatchReader {
   readonly store: BatchStore;
   readonly #pullRequests: PullRequestStore;
-  readonly #services: CoreServices;
+  readonly #services: Pick<
+    BatchServices,
+    | 'clock'
+    | 'clusters'
+    | 'db'
+    | 'history'
+    | 'liveWorkloads'
+    | 'sealer'
+    | 'settings'
+  >;
 
-  constructor(services: CoreServices) {
+  constructor(
+    services: Pick<
+      BatchServices,
+      | 'clock'
+      | 'clusters'
+      | 'db'
+      | 'history'
+      | 'liveWorkloads'
+      | 'sealer'
+      | 'settings'
+    >,
+  ) {
     this.store = new BatchStore(services.db);
     this.#pullRequests = new PullRequestStore(services);
     this.#services = services;

@@ -11,10 +11,8 @@ import { getErrorMessage } from '../../core/domain/text';
 import { timedBy } from '../../core/runtime/timedBy';
 import { RunFiles } from '../../core/storage/runFiles/RunFiles';
 import { toArchivedRun } from '../../core/storage/runFiles/storedRun';
-import type {
-  CallContext,
-  CoreServices,
-} from '../../core/wiring/createCoreServices';
+import type { CallContext } from '../../core/api/callers/CallerResolver';
+import type { BatchServices } from './services';
 import { findReported, type TrackedPullRequest } from '../pullRequests';
 
 export type TargetResult = Pick<
@@ -31,10 +29,10 @@ const RETRY_INTERVAL_MS = 30_000;
 
 /** What the steps of runs reported. That doesn't change, so each replica reads it once. */
 export class TargetResults {
-  readonly #services: CoreServices;
+  readonly #services: BatchServices;
   readonly #cache: LRUCache<string, Promise<TargetResult>>;
 
-  constructor(services: CoreServices) {
+  constructor(services: BatchServices) {
     this.#services = services;
     this.#cache = new LRUCache({
       max: MAX_CACHE_ENTRIES,
@@ -49,7 +47,7 @@ export class TargetResults {
 
   /** Whether the proposal at the run's last gate reports a failed check. */
   async getCheck(
-    context: CallContext & ReadOptions,
+    context: CallContext<BatchServices> & ReadOptions,
     { resource, uid, attempt, status }: WorkloadSnapshot,
     readable: AllowedWorkloads,
   ): Promise<TargetResult> {

@@ -11,10 +11,11 @@ import {
   findLaunchRefusal,
 } from '../../core/api/callers/assertLauncher';
 import {
+  type CallContext,
   VIEW_PERMISSIONS,
   type CallerWith,
 } from '../../core/api/callers/CallerResolver';
-import type { CallContext } from '../../core/wiring/createCoreServices';
+import type { BatchServices } from './services';
 import type { BatchReader, TargetProgress } from './BatchReader';
 import type { BatchRecord } from './BatchStore';
 
@@ -40,7 +41,9 @@ export interface VisibleBatch {
 
 /** A batch with the targets that the caller may read. Its creator sees all of them. */
 export async function readVisibleBatch(
-  context: CallContext & { reader: BatchReader },
+  context: CallContext<
+    Pick<BatchServices, 'callers' | 'namespacePermissions'>
+  > & { reader: BatchReader },
   id: string,
 ): Promise<VisibleBatch> {
   const { credentials, callers, namespacePermissions, reader } = context;

@@ -12,7 +12,7 @@ import { TargetResults } from './TargetResults';
 import type { StartLimit } from '../../core/admission/admission';
 import type { RouteHelpers } from '../../core/api/rest/handlers';
 import { getValidatedQuery } from '../../core/api/rest/requestParams';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { BatchServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { type BatchContext, listBatches, getBatch } from './queries';
 import { controlBatch, runTargets } from './commands';
@@ -20,7 +20,7 @@ import { createBatch } from './createBatch';
 
 /** Launches one pipeline for many catalog entities, a few at a time. */
 export function initBatches(
-  services: CoreServices,
+  services: BatchServices,
   extensions: ExtensionRegistry,
 ): StartLimit {
   const reader = new BatchReader(services);

@@ -15,7 +15,8 @@ import {
   truncateObjective,
 } from '../../core/api/views/workloadViews';
 import { mapLimited } from '../../core/storage/runFiles/mapLimited';
-import type { CallContext } from '../../core/wiring/createCoreServices';
+import type { CallContext } from '../../core/api/callers/CallerResolver';
+import type { BatchServices } from './services';
 import { toPullRequestView, type WorkloadPullRequest } from '../pullRequests';
 import { readVisibleBatch, type VisibleBatch } from './access';
 import { describeDiffMismatch } from './describeDiffMismatch';
@@ -25,7 +26,7 @@ import type { BatchReader, TargetStatus } from './BatchReader';
 import type { BatchRecord } from './BatchStore';
 import type { TargetResult, TargetResults } from './TargetResults';
 
-export type BatchContext = CallContext & {
+export type BatchContext = CallContext<BatchServices> & {
   reader: BatchReader;
   results: TargetResults;
 };

@@ -20,7 +20,7 @@ import {
 import { hasErrorName } from '../../core/runtime/hasErrorName';
 import { ignoreNotFound } from '../../core/runtime/ignoreNotFound';
 import type { UsageLoss } from '../../core/storage/usage/UsageStore';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { BudgetServices } from './services';
 import { buildNotificationScope } from '../notifications';
 import {
   getApproval,
@@ -55,7 +55,7 @@ const QUEUED =
 const RECOUNTING =
   "Waiting for budget: the database was restored from a backup, and this month's spending is being counted again";
 
-export type BudgetServices = CoreServices & { records: BudgetStore };
+export type BudgetDependencies = BudgetServices & { records: BudgetStore };
 
 export const hasMonthlyBudget = (template?: WorkflowTemplate): boolean =>
   readBudget(template).budget.monthUsd !== undefined;
@@ -73,7 +73,7 @@ function findBudgetedPipeline(
 // Holds the runs of pipelines that have used up their monthly budget, and asks their owners for more.
 
 export function getBudgetKey(
-  services: BudgetServices,
+  services: BudgetDependencies,
   store: ClusterStore,
   namespace: string,
   pipeline: string,
@@ -84,7 +84,7 @@ export function getBudgetKey(
 
 /** Nothing starts on the figures of a restore that hasn't been noticed yet. */
 export async function checkBudget(
-  services: BudgetServices,
+  services: BudgetDependencies,
   { store, workload }: PendingStart,
 ): Promise<StartHold | undefined> {
   if (!findBudgetedPipeline(store, workload)) return undefined;
@@ -94,7 +94,7 @@ export async function checkBudget(
 
 /** `known` is the queue of the workload's pipeline, from before this call. */
 export async function findHold(
-  services: BudgetServices,
+  services: BudgetDependencies,
   store: ClusterStore,
   workload: AgentWorkload,
   known?: BudgetQueue,
@@ -129,7 +129,7 @@ export async function findHold(
 
 /** Takes the answer to the open request, warns, and asks. Only a waiting run causes a request after a refusal. */
 export async function reconcileBudget(
-  services: BudgetServices,
+  services: BudgetDependencies,
   store: ClusterStore,
   key: BudgetKey,
   { waiting, signal }: { waiting: number; signal: AbortSignal },
@@ -192,7 +192,7 @@ export async function reconcileBudget(
 
 /** After a restore, counts what is left of the month's usage, and tells the owner. Runs wait until then. */
 async function recount(
-  services: BudgetServices,
+  services: BudgetDependencies,
   store: ClusterStore,
   key: BudgetKey,
   template: WorkflowTemplate,
@@ -225,7 +225,7 @@ async function recount(
 }
 
 async function listNewLosses(
-  services: BudgetServices,
+  services: BudgetDependencies,
   { cluster, month }: BudgetKey,
   { restoredAt = '' }: BudgetRecord,
 ): Promise<UsageLoss[]> {
@@ -237,7 +237,7 @@ async function listNewLosses(
 }
 
 async function askForMore(
-  services: BudgetServices,
+  services: BudgetDependencies,
   key: BudgetKey,
   before: BudgetRecord,
   status: BudgetStatus & { waiting: number },
@@ -281,7 +281,7 @@ async function askForMore(
 }
 
 function warn(
-  services: BudgetServices,
+  services: BudgetDependencies,
   key: BudgetKey,
   status: BudgetStatus,
   parties: Parties,
@@ -297,7 +297,7 @@ function warn(
 
 /** A notification replaces an earlier one about the same occasion. */
 async function notify(
-  services: BudgetServices,
+  services: BudgetDependencies,
   { owners, entity }: Parties,
   occasion: string,
   text: { title: string; description: string },
@@ -314,7 +314,7 @@ async function notify(
 }
 
 async function getStatus(
-  services: BudgetServices,
+  services: BudgetDependencies,
   key: BudgetKey,
   template: WorkflowTemplate | undefined,
   { approvedUsd }: BudgetRecord,
@@ -325,7 +325,7 @@ async function getStatus(
 }
 
 function getParties(
-  services: BudgetServices,
+  services: BudgetDependencies,
   store: ClusterStore,
   { cluster, namespace, pipeline: name }: BudgetKey,
   template: WorkflowTemplate,
@@ -342,7 +342,7 @@ function getParties(
   };
 }
 
-function getToday({ clock, settings }: BudgetServices): string {
+function getToday({ clock, settings }: BudgetDependencies): string {
   return toLocalDay(clock.now(), settings.timeZone);
 }
 

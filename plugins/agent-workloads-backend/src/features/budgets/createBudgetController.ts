@@ -9,7 +9,7 @@ import {
   getBudgetKey,
   hasMonthlyBudget,
   reconcileBudget,
-  type BudgetServices,
+  type BudgetDependencies,
 } from './budgets';
 import {
   findHoldMessage,
@@ -22,7 +22,7 @@ export const CHECK_INTERVAL_MS = 10_000;
 
 /** Reconciles the budgets of a cluster, and wakes the runs that they no longer hold. */
 export function createBudgetController(
-  services: BudgetServices,
+  services: BudgetDependencies,
   store: ClusterStore,
   wake: WakeWorkloads,
 ): Service {

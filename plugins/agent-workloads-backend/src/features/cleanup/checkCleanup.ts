@@ -1,7 +1,7 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { isExternalRun } from '../../core/domain/workload/externalRun';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { CleanupServices } from './services';
 import { DAY_MS, getDueTime } from './dueTime';
 
 const ADVISED_DAYS = 30;
@@ -9,7 +9,7 @@ const MANY_WORKLOADS = 1000;
 
 /** Advises `cleanup.after` when many workloads have piled up that it would remove in time. */
 export function checkCleanup(
-  { config }: Pick<CoreServices, 'config'>,
+  { config }: Pick<CleanupServices, 'config'>,
   store: ClusterStore,
 ): SetupLine[] {
   if (config.cleanupAfterMs !== undefined) return [];

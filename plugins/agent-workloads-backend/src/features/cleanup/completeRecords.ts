@@ -5,12 +5,12 @@ import {
 import { canonicalJson } from '../../core/domain/digest';
 import { RUN_RETRIED } from '../../core/domain/workload/observed';
 import type { AttemptRecord } from '../../core/storage/history/records';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { CleanupServices } from './services';
 import { BatchReader } from '../batches';
 
 /** Stores what only the resource knows, before it is removed. `record` is its last attempt. Usually writes nothing. */
 export async function completeRecords(
-  services: CoreServices,
+  services: CleanupServices,
   workload: AgentWorkload,
   record: AttemptRecord,
 ): Promise<void> {

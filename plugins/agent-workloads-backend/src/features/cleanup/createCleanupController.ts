@@ -3,7 +3,7 @@ import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { createObjectController } from '../../core/reconciler/createObjectController';
 import { parseQueueKey } from '../../core/reconciler/queueKeys';
 import type { Service } from '../../core/runtime/Service';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { CleanupServices } from './services';
 import { cleanUpWorkload } from './cleanUpWorkload';
 import { createRateLimiter } from './createRateLimiter';
 import { createRemovalLog } from './createRemovalLog';
@@ -14,7 +14,7 @@ const MAX_PER_MINUTE = 600;
 
 /** Removes finished workloads. It has its own queue, so it never delays a gate, and makes no call before one is due. */
 export function createCleanupController(
-  services: CoreServices,
+  services: CleanupServices,
   store: ClusterStore,
 ): Service {
   const { clock, config, logger } = services;

@@ -1,10 +1,10 @@
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { CleanupServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { createCleanupController } from './createCleanupController';
 
 /** Removes finished workloads from the cluster. The archive keeps them. */
 export function initCleanup(
-  services: CoreServices,
+  services: CleanupServices,
   extensions: ExtensionRegistry,
 ): void {
   extensions.addClusterController(store =>

@@ -10,12 +10,12 @@ import {
 import { toStopTarget } from '../../core/domain/workload/storedStops';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { listOwnedWorkflows } from '../../core/reconciler/findRun';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { CleanupServices } from './services';
 import { hasEnded, PullRequestStore } from '../pullRequests';
 import { getApprovalOfWorkload } from '../requests';
 import { planSchedule } from '../schedules';
 
-export type CleanupContext = CoreServices & {
+export type CleanupContext = CleanupServices & {
   store: ClusterStore;
   signal: AbortSignal;
 };

@@ -1,10 +1,10 @@
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { CostServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { watchUsage } from './watchUsage';
 
 /** Reports what model calls cost as metrics. */
 export function initCost(
-  { usageStore: store, clock, settings: { timeZone } }: CoreServices,
+  { usageStore: store, clock, settings: { timeZone } }: CostServices,
   extensions: ExtensionRegistry,
 ): void {
   extensions.addService({

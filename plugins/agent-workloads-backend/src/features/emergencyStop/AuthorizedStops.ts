@@ -38,7 +38,7 @@ import type { StoredStop } from '../../core/domain/workload/storedStops';
 import { getClusterOrThrow, isReachable } from '../../core/kube/Clusters';
 import { isOnlyRead } from '../../core/kube/namespaces/listNamespaces';
 import { getClusterTemplates } from '../../core/kube/templates';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { EmergencyStopServices } from './services';
 import {
   findRemainingWork,
   listCoveredWorkloads,
@@ -55,7 +55,7 @@ import {
 import { authorizeStop, getReleaseCheck, mayStopAnything } from './stopAccess';
 import { terminateRunning } from './terminateRunning';
 
-type Options = RemainingWorkOptions & CoreServices;
+type Options = RemainingWorkOptions & EmergencyStopServices;
 type StopCaller = Caller &
   ContentAccess &
   Record<'stoppable' | 'visible', NamespaceDecision>;

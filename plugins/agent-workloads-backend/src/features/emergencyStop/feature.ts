@@ -1,13 +1,13 @@
 import { metrics } from '@opentelemetry/api';
 import { getValidatedQuery } from '../../core/api/rest/requestParams';
 import { StopRegistry } from '../../core/kube/StopRegistry';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { EmergencyStopServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { AuthorizedStops } from './AuthorizedStops';
 
 /** Stops everything, one environment or one pipeline, until a person releases it. */
 export function initEmergencyStop(
-  services: CoreServices,
+  services: EmergencyStopServices,
   extensions: ExtensionRegistry,
 ): void {
   const registry = services.stops;

@@ -16,7 +16,7 @@ import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
 import type { StopRegistry } from '../../core/kube/StopRegistry';
 import { wasStartedByOperator } from '../../core/reconciler/wasStartedByOperator';
 import { mapLimited } from '../../core/storage/runFiles/mapLimited';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { EmergencyStopServices } from './services';
 import { isProgressing } from './isProgressing';
 import { listCallers } from './listCallers';
 import { listDisconnectedRuns } from './listDisconnectedRuns';
@@ -24,7 +24,7 @@ import { listDisconnectedRuns } from './listDisconnectedRuns';
 const MAX_CONCURRENT_POD_LISTS = 8;
 
 export type RemainingWorkOptions = Pick<
-  CoreServices,
+  EmergencyStopServices,
   'clusterClients' | 'execution' | 'history' | 'liveWorkloads' | 'repairs'
 > & { registry: StopRegistry };
 

@@ -13,7 +13,7 @@ import type {
   AttemptRecord,
   HistoryFilter,
 } from '../../core/storage/history/records';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { EmergencyStopServices } from './services';
 
 export interface HeldApprovalQuery {
   received?: boolean;
@@ -40,7 +40,7 @@ export async function countHeldApprovals(
 }
 
 export async function listHeldApprovals(
-  { db, liveWorkloads }: CoreServices,
+  { db, liveWorkloads }: EmergencyStopServices,
   stop: StoredStop,
   filter: HistoryFilter | undefined,
   { received = false, cursor, limit = 25 }: HeldApprovalQuery,
@@ -87,7 +87,7 @@ export async function listHeldApprovals(
 }
 
 export async function revokeHeldApprovals(
-  services: CoreServices,
+  services: EmergencyStopServices,
   stop: StoredStop,
   { ids = [], allNotReceived }: RevocationRequest,
   by: string,

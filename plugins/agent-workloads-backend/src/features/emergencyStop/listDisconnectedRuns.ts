@@ -2,14 +2,17 @@ import { toArchivedResource } from '../../core/api/read/WorkloadSnapshot';
 import type { WorkloadResource } from '../../core/api/permissions/resource';
 import { isExternalRun } from '../../core/domain/workload/externalRun';
 import type { StoredStop } from '../../core/domain/workload/storedStops';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { EmergencyStopServices } from './services';
 
 /**
  * The launched runs that hadn't ended when their namespace lost its pattern's label. Only the archive knows them. One that
  * waited at a gate counts too, because its duration may have passed, or somebody may have resumed it.
  */
 export async function listDisconnectedRuns(
-  { clusterClients, history }: Pick<CoreServices, 'clusterClients' | 'history'>,
+  {
+    clusterClients,
+    history,
+  }: Pick<EmergencyStopServices, 'clusterClients' | 'history'>,
   { scope }: StoredStop,
 ): Promise<Array<{ resource: WorkloadResource; message: string }>> {
   const found = [];

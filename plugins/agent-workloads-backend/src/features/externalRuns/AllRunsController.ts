@@ -9,7 +9,7 @@ import {
   GATELESS_RETENTION_MS,
   WatermarkStore,
 } from '../../core/storage/WatermarkStore';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExternalRunServices } from './services';
 import { GatePriority } from './GatePriority';
 import { RUN_LIMITS } from './limits';
 import { Refusals } from './Refusals';
@@ -37,7 +37,7 @@ interface Result {
 
 /** Records the runs that reach no gate, for one leader's term. It has queues of its own, so that it never delays a gate. */
 export class AllRunsController {
-  readonly #services: CoreServices;
+  readonly #services: ExternalRunServices;
   readonly #store: ClusterStore;
   readonly #recorders: RunRecorders;
   readonly #gates: GatePriority;
@@ -48,7 +48,7 @@ export class AllRunsController {
   readonly #backlog: Controller;
   #subscriptions: Array<() => void> = [];
 
-  constructor(services: CoreServices, store: ClusterStore) {
+  constructor(services: ExternalRunServices, store: ClusterStore) {
     const { clock, logger } = services;
     this.#services = services;
     this.#store = store;

@@ -4,7 +4,7 @@ import {
   needsWorkload,
 } from '../../core/domain/workload/externalRun';
 import type { ClusterStore, ObjectRef } from '../../core/kube/ClusterStore';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExternalRunServices } from './services';
 
 const MAX_PAUSE_MS = 2_000;
 
@@ -14,10 +14,10 @@ const MAX_PAUSE_MS = 2_000;
  */
 export class GatePriority {
   readonly #store: ClusterStore;
-  readonly #clock: CoreServices['clock'];
+  readonly #clock: ExternalRunServices['clock'];
   #last: { workload: ObjectRef; at: number } | undefined;
 
-  constructor(store: ClusterStore, clock: CoreServices['clock']) {
+  constructor(store: ClusterStore, clock: ExternalRunServices['clock']) {
     this.#store = store;
     this.#clock = clock;
   }

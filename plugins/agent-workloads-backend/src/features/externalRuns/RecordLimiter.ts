@@ -2,7 +2,7 @@ import type { AgentWorkload } from '@agent-workloads/backstage-plugin-agent-work
 import { stringifyError } from '@backstage/errors';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { getConnection } from '../../core/kube/namespaces/getConnection';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExternalRunServices } from './services';
 import { cleanUpWorkload } from '../cleanup';
 import type { RunLimits } from './limits';
 import { RecordIndex } from './RecordIndex';
@@ -19,12 +19,16 @@ interface Entry {
 
 /** Keeps the records of outside runs within their limits, by moving old, ended ones to the archive. */
 export class RecordLimiter {
-  readonly #services: CoreServices;
+  readonly #services: ExternalRunServices;
   readonly #store: ClusterStore;
   readonly #limits: RunLimits;
   readonly #entries = new Map<string, Entry>();
 
-  constructor(services: CoreServices, store: ClusterStore, limits: RunLimits) {
+  constructor(
+    services: ExternalRunServices,
+    store: ClusterStore,
+    limits: RunLimits,
+  ) {
     this.#services = services;
     this.#store = store;
     this.#limits = limits;

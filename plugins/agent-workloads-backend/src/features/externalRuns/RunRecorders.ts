@@ -8,7 +8,7 @@ import {
   WatermarkStore,
   type Watermark,
 } from '../../core/storage/WatermarkStore';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExternalRunServices } from './services';
 import type { RunLimits } from './limits';
 import { RecordLimiter } from './RecordLimiter';
 import { RunRecorder, type RecordResult, type RunSource } from './RunRecorder';
@@ -24,14 +24,18 @@ interface Options {
 
 /** Has a recorder for each namespace of a cluster that shows all runs. They share their SQL statements, and can share a list. */
 export class RunRecorders {
-  readonly #services: CoreServices;
+  readonly #services: ExternalRunServices;
   readonly #store: ClusterStore;
   readonly #options: Options;
   readonly #watermarks: WatermarkStore;
   readonly #limiter: RecordLimiter;
   readonly #recorders = new Map<string, RunRecorder>();
 
-  constructor(services: CoreServices, store: ClusterStore, options: Options) {
+  constructor(
+    services: ExternalRunServices,
+    store: ClusterStore,
+    options: Options,
+  ) {
     this.#services = services;
     this.#store = store;
     this.#options = options;

@@ -1,11 +1,11 @@
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { Service } from '../../core/runtime/Service';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExternalRunServices } from './services';
 import { AllRunsController } from './AllRunsController';
 
 /** Each term as the leader starts with new queues and recorders. */
 export function createAllRunsController(
-  services: CoreServices,
+  services: ExternalRunServices,
   store: ClusterStore,
 ): Service {
   let current: AllRunsController | undefined;

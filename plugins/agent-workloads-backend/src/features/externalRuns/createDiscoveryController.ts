@@ -11,12 +11,12 @@ import { getConnection } from '../../core/kube/namespaces/getConnection';
 import { createObjectController } from '../../core/reconciler/createObjectController';
 import { parseQueueKey } from '../../core/reconciler/queueKeys';
 import type { Service } from '../../core/runtime/Service';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExternalRunServices } from './services';
 import { createExternalWorkload } from './createExternalWorkload';
 
 /** Creates a workload for each Workflow that started elsewhere and waits at a gate. */
 export function createDiscoveryController(
-  services: CoreServices,
+  services: ExternalRunServices,
   store: ClusterStore,
 ): Service {
   return createObjectController(store, {
@@ -45,7 +45,7 @@ export function createDiscoveryController(
 }
 
 async function recordExternalRun(
-  services: CoreServices,
+  services: ExternalRunServices,
   store: ClusterStore,
   ref: ObjectRef,
 ): Promise<void> {
@@ -69,7 +69,7 @@ async function recordExternalRun(
 
 /** True if the archive has this Workflow, but only from before its last retry. A short retry can end unseen. */
 async function isUnrecordedRetry(
-  { history }: CoreServices,
+  { history }: ExternalRunServices,
   workload: ObjectRef & { cluster: string },
   workflow: Workflow,
 ): Promise<boolean> {

@@ -8,12 +8,12 @@ import {
 } from '../../core/domain/workload/repairs/Repair';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExternalRunServices } from './services';
 import { buildExternalWorkload } from './buildExternalWorkload';
 
 /** Creates the workload that follows a Workflow, unless it exists. */
 export async function createExternalWorkload(
-  services: CoreServices,
+  services: Pick<ExternalRunServices, 'auth' | 'catalog' | 'repairs'>,
   store: ClusterStore,
   {
     workflow,

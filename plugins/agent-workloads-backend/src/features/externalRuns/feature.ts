@@ -1,4 +1,4 @@
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExternalRunServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { createDiscoveryController } from './createDiscoveryController';
 import { pruneUnwatchedRuns } from './pruneUnwatchedRuns';
@@ -6,7 +6,7 @@ import { createAllRunsController } from './createAllRunsController';
 
 /** Brings the suspended Workflows of connected namespaces into the inbox, whoever started them, and with `showAllRuns` all others into the list. */
 export function initExternalRuns(
-  services: CoreServices,
+  services: ExternalRunServices,
   extensions: ExtensionRegistry,
 ): void {
   extensions.addClusterController(store =>

@@ -1,5 +1,5 @@
 import { isExternalRun } from '../../core/domain/workload/externalRun';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExternalRunServices } from './services';
 
 /**
  * Deletes old outside runs that were unfinished when their namespace was disconnected, because nothing would ever end
@@ -7,7 +7,7 @@ import type { CoreServices } from '../../core/wiring/createCoreServices';
  * of a pattern's namespace, whose label may return at any time. If that namespace is deleted, the controller ends them.
  */
 export async function pruneUnwatchedRuns(
-  { clusterClients, history }: CoreServices,
+  { clusterClients, history }: ExternalRunServices,
   before: Date,
 ): Promise<void> {
   for (const { store } of clusterClients) {

@@ -1,6 +1,6 @@
 import { isFinalPhase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ClusterStore, ObjectRef } from '../../core/kube/ClusterStore';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ExternalRunServices } from './services';
 
 /** A record that can't be completed must not hold up the others. */
 const MAX_WAIT_MS = 1_000;
@@ -8,7 +8,7 @@ const MAX_WAIT_MS = 1_000;
 /** Resolves when the workload controller has recorded the end of this run, or after a second. */
 export function waitForRecord(
   { workloads }: ClusterStore,
-  clock: CoreServices['clock'],
+  clock: ExternalRunServices['clock'],
   ref: ObjectRef,
   signal: AbortSignal,
 ): Promise<void> {

@@ -1,12 +1,12 @@
 import { getValidatedQuery } from '../../core/api/rest/requestParams';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { InsightServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { InsightStore } from './InsightStore';
 import { getInsights } from './getInsights';
 
 /** Shows what agents did in a week, what it cost, and how people decided. */
 export function initInsights(
-  services: CoreServices,
+  services: InsightServices,
   extensions: ExtensionRegistry,
 ): void {
   const { db, logger, scheduler, settings } = services;

@@ -16,7 +16,8 @@ import type {
   UsageLoss,
   UsageOfDay,
 } from '../../core/storage/usage/UsageStore';
-import type { CallContext } from '../../core/wiring/createCoreServices';
+import type { CallContext } from '../../core/api/callers/CallerResolver';
+import type { InsightServices } from './services';
 import type { DayKey, InsightStore } from './InsightStore';
 import { PullRequestStore } from '../pullRequests';
 import { addUp, getWait, toFigures, type Sums } from './sums';
@@ -32,7 +33,7 @@ const getDayKey = (row: DayKey) =>
 
 /** The figures of a week, from the runs that the caller may read. */
 export async function getInsights(
-  context: CallContext,
+  context: CallContext<InsightServices>,
   store: InsightStore,
   { weeksAgo = 0 }: { weeksAgo?: number },
 ): Promise<Insights> {
@@ -118,7 +119,7 @@ function withoutOthersRequest(row: Row, readable: AllowedWorkloads): Row {
 }
 
 function listWaiting(
-  context: CallContext,
+  context: CallContext<InsightServices>,
   readable: AllowedWorkloads,
   day: string,
 ): Row[] {
@@ -146,7 +147,10 @@ function listWaiting(
 }
 
 /** True for a pipeline that has nothing but gates, like that of requests. */
-function runsNoPod({ clusters }: CallContext, row: DayKey): boolean {
+function runsNoPod(
+  { clusters }: CallContext<InsightServices>,
+  row: DayKey,
+): boolean {
   const store = clusters.get(row.cluster);
   const lookup = store && createTemplateLookup(store, row.namespace);
   const pipeline =

@@ -3,7 +3,7 @@ import { DAY_MS } from '../../core/domain/time';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { listConnections } from '../../core/kube/namespaces/listNamespaces';
 import { raceWithSignal } from '../../core/runtime/raceWithSignal';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { JobServices } from './services';
 import type { LiveJob } from './LiveJob';
 import { loadJobsToCheck } from './loadJobsToCheck';
 import { buildJobNotification } from './notices/buildJobNotification';
@@ -25,11 +25,11 @@ type Checked = LiveJob & CheckedJob;
  * a time, so it looks at all of them, in the caches and with one read of their records.
  */
 export class JobCheck {
-  readonly #services: CoreServices;
+  readonly #services: JobServices;
   readonly #store: ClusterStore;
   #firstSeen: FirstSeen = new Map();
 
-  constructor(services: CoreServices, store: ClusterStore) {
+  constructor(services: JobServices, store: ClusterStore) {
     this.#services = services;
     this.#store = store;
   }

@@ -17,7 +17,7 @@ import {
 import { hasAllWords, toSearchWords } from '../../core/domain/searchWords';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { listConnections } from '../../core/kube/namespaces/listNamespaces';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { JobServices } from './services';
 import {
   getScheduledTemplateName,
   summarizeWorkloadTemplate,
@@ -53,10 +53,10 @@ interface Page {
 
 /** Pages the scheduled jobs, with the problems first. Besides a page's jobs, it assesses only those that may have one. */
 export class JobPager {
-  readonly #services: CoreServices;
+  readonly #services: JobServices;
   readonly #quiet: ReadonlyMap<ClusterStore, QuietCrons>;
 
-  constructor(services: CoreServices) {
+  constructor(services: JobServices) {
     this.#services = services;
     this.#quiet = new Map(
       [...services.clusters.values()].map(each => [each, new QuietCrons(each)]),

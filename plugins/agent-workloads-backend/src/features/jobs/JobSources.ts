@@ -7,7 +7,7 @@ import {
 } from '../../core/domain/job/Job';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { StoredJob } from '../../core/storage/JobStore';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { JobServices } from './services';
 import { toActiveRun } from './toActiveRun';
 
 /** What is known about the jobs of one cluster, by their formatted keys. */
@@ -20,7 +20,7 @@ export interface JobSources {
 
 /** With `only`, it has the workloads of at least these jobs. */
 export function toJobSources(
-  services: CoreServices,
+  services: JobServices,
   store: ClusterStore,
   records: readonly StoredJob[],
   only?: readonly JobKey[],
@@ -40,7 +40,7 @@ export function toJobSources(
 
 /** The jobs with a run that is old enough to be stuck. */
 export function listSlowJobs(
-  services: CoreServices,
+  services: JobServices,
   store: ClusterStore,
 ): JobKey[] {
   const oldSince = services.clock.now().getTime() - MIN_STUCK_MS;
@@ -53,7 +53,7 @@ export function listSlowJobs(
 }
 
 function listWorkloads(
-  { liveWorkloads, clock }: CoreServices,
+  { liveWorkloads, clock }: JobServices,
   store: ClusterStore,
 ): LiveWorkload[] {
   const { newestFirst } = liveWorkloads.list.read(clock.now());

@@ -16,7 +16,7 @@ import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { readCronTiming } from '../../core/kube/findCronProblem';
 import { findJobOrigin } from '../../core/kube/findJobOrigin';
 import { isSameJob, type StoredJob } from '../../core/storage/JobStore';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { JobServices } from './services';
 import { findScheduleOwner } from '../notifications';
 import {
   getScheduledTemplateName,
@@ -58,7 +58,7 @@ export function isLiveCron(job: LiveJob): job is LiveCron {
 
 /** The schedules and CronWorkflows in a cluster's caches. */
 export function listScheduledJobs(
-  { sealer }: CoreServices,
+  { sealer }: JobServices,
   sources: JobSources,
 ): LiveJob[] {
   const { store } = sources;

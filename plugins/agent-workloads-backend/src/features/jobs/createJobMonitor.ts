@@ -3,7 +3,7 @@ import { HOUR_MS, MINUTE_MS } from '../../core/domain/time';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { createControllerService } from '../../core/runtime/createControllerService';
 import type { Service } from '../../core/runtime/Service';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { JobServices } from './services';
 import { hasFailedToLaunch } from '../schedules';
 import { JOB_RETENTION_MS, JobCheck } from './JobCheck';
 
@@ -12,7 +12,7 @@ const PRUNE_KEY = 'prune';
 
 /** Checks a cluster's jobs every minute, and at once when one starts to fail or recovers. */
 export function createJobMonitor(
-  services: CoreServices,
+  services: JobServices,
   store: ClusterStore,
 ): Service {
   const { clock, jobs, logger } = services;

@@ -8,7 +8,8 @@ import { isRecord } from '../../core/domain/isRecord';
 import { listRunParameters } from '../../core/domain/run/runParameters';
 import { truncate } from '../../core/domain/text';
 import { createTemplateLookup } from '../../core/kube/templates';
-import type { CallContext } from '../../core/wiring/createCoreServices';
+import type { CallContext } from '../../core/api/callers/CallerResolver';
+import type { JobServices } from './services';
 import type { LiveCron } from './LiveJob';
 
 type Parameter = NonNullable<CronWorkflowView['parameters']>[number];
@@ -21,7 +22,7 @@ const MALFORMED =
 export type ValueAccess = { secrets: string[] } | { problem: string };
 
 export async function getValueAccess(
-  context: CallContext,
+  context: CallContext<JobServices>,
   values: AllowedWorkloads,
   { resource }: LiveCron,
 ): Promise<ValueAccess> {

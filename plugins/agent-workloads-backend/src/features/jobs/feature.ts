@@ -3,7 +3,7 @@ import {
   getValidatedQuery,
   parseObjectRefParams,
 } from '../../core/api/rest/requestParams';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { JobServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { createJobMonitor } from './createJobMonitor';
 import { JobPager } from './JobPager';
@@ -16,7 +16,7 @@ import {
 
 /** Shows whether CronWorkflows, schedules and templates work, and tells their owners if they don't. It writes nothing to a cluster. */
 export function initJobs(
-  services: CoreServices,
+  services: JobServices,
   extensions: ExtensionRegistry,
 ): void {
   extensions.addClusterController(store => createJobMonitor(services, store));

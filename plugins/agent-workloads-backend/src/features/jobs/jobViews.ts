@@ -15,12 +15,13 @@ import type { JobHealth } from '../../core/domain/job/Job';
 import { toKubeTimestamp } from '../../core/domain/time';
 import { computeStanding } from '../../core/domain/workload/standing';
 import { findCronProblem } from '../../core/kube/findCronProblem';
-import type { CallContext } from '../../core/wiring/createCoreServices';
+import type { CallContext } from '../../core/api/callers/CallerResolver';
+import type { JobServices } from './services';
 import { getValueAccess, showArgoError } from './cronValues';
 import { isLiveCron, type LiveCron, type LiveJob } from './LiveJob';
 
 /** The inputs of a view, besides the job. */
-export interface ViewContext extends CallContext {
+export interface ViewContext extends CallContext<JobServices> {
   readable: AllowedWorkloads;
   values: AllowedWorkloads;
   nextRunCount: number;

@@ -1,12 +1,12 @@
 import { formatJobKey } from '../../core/domain/job/Job';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { JobServices } from './services';
 import { listSlowJobs, toJobSources } from './JobSources';
 import { listScheduledJobs, toConnectedJob, type LiveJob } from './LiveJob';
 
 /** The scheduled jobs of a cluster, and all others that have failed or may have a stuck run. */
 export async function loadJobsToCheck(
-  services: CoreServices,
+  services: JobServices,
   store: ClusterStore,
 ): Promise<LiveJob[]> {
   const { jobs: table } = services;

@@ -17,7 +17,8 @@ import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermis
 import { STARTS_NO_RUNS } from '../../core/domain/job/Job';
 import { INSTANCE_ID_LABEL } from '../../core/domain/workload/launch/buildWorkflow';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
-import type { CallContext } from '../../core/wiring/createCoreServices';
+import type { CallContext } from '../../core/api/callers/CallerResolver';
+import type { JobServices } from './services';
 import { findRunNowRefusals, isOperator } from '../retry';
 import { findScheduleGaps, readSchedule } from '../schedules';
 import { getValueAccess, showCronParameters } from './cronValues';
@@ -35,10 +36,11 @@ import { loadLastRuns } from './loadLastRuns';
 
 const NEXT_RUNS_COUNT = 5;
 
-type Viewer = CallContext & CronViewer & { values: AllowedWorkloads };
+type Viewer = CallContext<JobServices> &
+  CronViewer & { values: AllowedWorkloads };
 
 export async function listJobs(
-  context: CallContext,
+  context: CallContext<JobServices>,
   pager: JobPager,
   query: ListJobsQuery,
 ): Promise<JobPage> {
@@ -81,7 +83,7 @@ export async function listJobs(
 }
 
 export async function listCronWorkflows(
-  context: CallContext,
+  context: CallContext<JobServices>,
   pager: JobPager,
   query: ListJobsQuery,
 ): Promise<CronWorkflowPage> {
@@ -103,7 +105,7 @@ export async function listCronWorkflows(
 }
 
 export async function getJob(
-  context: CallContext,
+  context: CallContext<JobServices>,
   ref: JobRef,
 ): Promise<JobView> {
   const viewer = await resolveViewer(context);
@@ -113,7 +115,7 @@ export async function getJob(
 }
 
 export async function getCronWorkflow(
-  context: CallContext,
+  context: CallContext<JobServices>,
   place: WorkloadRef,
 ): Promise<CronWorkflowView> {
   const viewer = await resolveViewer(context);
@@ -132,7 +134,9 @@ export async function getCronWorkflow(
   };
 }
 
-async function resolveViewer(context: CallContext): Promise<Viewer> {
+async function resolveViewer(
+  context: CallContext<JobServices>,
+): Promise<Viewer> {
   const { credentials, callers, namespacePermissions } = context;
   const [{ person, readable, values }, visible] = await Promise.all([
     callers.resolve(credentials, {

@@ -6,14 +6,14 @@ import {
   getValidatedQuery,
   parseAttemptParams,
 } from '../../core/api/rest/requestParams';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { LogServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { listRunEvents } from './listRunEvents';
 import { openLog } from './openLog';
 
 /** Serves the logs of steps and the Kubernetes events of runs, without secrets. */
 export function initLogs(
-  services: CoreServices,
+  services: LogServices,
   extensions: ExtensionRegistry,
 ): void {
   extensions.addRoutes((router, helpers) =>
@@ -33,7 +33,7 @@ interface LogQuery {
 }
 
 function addLogRoutes(
-  services: CoreServices,
+  services: LogServices,
   router: Router,
   { openAudited, read }: RouteHelpers,
 ): void {

@@ -1,1 +1,2 @@
 export { readLogEnd } from './openLog';
+export type { LogServices } from './services';

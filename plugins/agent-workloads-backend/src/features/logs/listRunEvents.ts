@@ -19,11 +19,11 @@ import { describeRemovedCluster } from '../../core/kube/Clusters';
 import { getConnection } from '../../core/kube/namespaces/getConnection';
 import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
 import type { EventTarget } from '../../core/kube/storedObjects';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { LogServices } from './services';
 
 /** Lists the Kubernetes and Argo events of an attempt, for callers who may read its workload. */
 export async function listRunEvents(
-  services: CoreServices,
+  services: LogServices,
   ref: AttemptRef,
   { credentials, signal }: HttpCaller,
 ): Promise<RunEvent[]> {

@@ -32,7 +32,7 @@ import { ContainerNotStartedError } from '../../core/kube/toPodLogError';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
 import { ignoreNotFound } from '../../core/runtime/ignoreNotFound';
 import { readAll } from '../../core/storage/artifacts/readAll';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { LogServices } from './services';
 import { readPodLog } from './readPodLog';
 
 /** A step without output sends no response headers, so the API does not wait for them indefinitely. */
@@ -63,7 +63,7 @@ type LogOpener = () => Promise<Readable>;
 
 /** A step's log without secrets, for a caller who may read it. Rejects with NotFoundError if it has none. */
 export async function openLog(
-  services: CoreServices,
+  services: LogServices,
   ref: LogRef,
   options: LogOptions,
 ): Promise<Readable> {
@@ -79,7 +79,7 @@ export async function openLog(
 }
 
 async function loadAuthorizedStep(
-  services: CoreServices,
+  services: LogServices,
   ref: LogRef,
   credentials: BackstageCredentials,
 ): Promise<{ snapshot: AttemptSnapshot; step: StepTry }> {
@@ -108,7 +108,7 @@ async function loadAuthorizedStep(
 
 /** The stored log of an ended step is complete. Kubernetes keeps only the last megabytes of a pod's log. */
 async function openRaw(
-  services: CoreServices,
+  services: LogServices,
   ref: LogRef,
   snapshot: AttemptSnapshot,
   step: StepTry,
@@ -170,7 +170,7 @@ function openReplacedLog(
 
 /** The masked end of a step's log, for the archive. It doesn't check a caller's permission. */
 export async function readLogEnd(
-  services: CoreServices,
+  services: LogServices,
   ref: Omit<LogRef, 'container'>,
   snapshot: AttemptSnapshot,
   caller: Pick<LogOptions, 'credentials' | 'signal'>,
@@ -195,7 +195,7 @@ export async function readLogEnd(
 
 /** An ended outside run comes from the archive while Argo may have its pods. A retry or a later run reuses their names. */
 async function isStillInArgo(
-  { clusters }: CoreServices,
+  { clusters }: LogServices,
   { cluster, namespace }: LogRef,
   { view }: AttemptSnapshot,
   { nodeId }: StepTry,
@@ -218,7 +218,7 @@ async function isStillInArgo(
 
 /** Undefined if Argo has stored no log. */
 function findStoredLog(
-  services: CoreServices,
+  services: LogServices,
   ref: LogRef,
   { files }: AttemptSnapshot,
   step: StepTry,
@@ -238,7 +238,7 @@ function findStoredLog(
 }
 
 async function openPod(
-  services: CoreServices,
+  services: LogServices,
   ref: LogRef,
   { podName, ended }: StepTry,
   options: LogOptions,

@@ -7,7 +7,7 @@ import { getWorkload } from '../../core/api/views/getWorkload';
 import { FALLBACK_GATE_SECONDS } from '../../core/domain/pipeline/gateSeconds';
 import { findPipelineTemplate } from '../../core/kube/templates';
 import { withAuditEvent } from '../../core/runtime/audited';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { McpServices } from './services';
 import {
   listConnectedNamespaces,
   MAX_PATTERN_NAMESPACES,
@@ -17,7 +17,7 @@ import {
  * Registers actions for clients that act on behalf of people, e.g. a model over MCP. No action decides at a gate: only
  * people do. They use the same services as the routes, so each call gets the same checks as over HTTP.
  */
-export function initMcp(services: CoreServices): void {
+export function initMcp(services: McpServices): void {
   registerListEnvironments(services);
   registerGetWorkload(services);
   registerLaunchWorkload(services);
@@ -27,7 +27,7 @@ function registerListEnvironments({
   actionsRegistry,
   clusters,
   namespacePermissions,
-}: CoreServices): void {
+}: McpServices): void {
   actionsRegistry.register({
     name: 'list-environments',
     title: 'List pipeline environments',
@@ -132,7 +132,7 @@ function registerListEnvironments({
   });
 }
 
-function registerGetWorkload(services: CoreServices): void {
+function registerGetWorkload(services: McpServices): void {
   services.actionsRegistry.register({
     name: 'get-workload',
     title: 'Get an agent workload',
@@ -197,7 +197,7 @@ function registerGetWorkload(services: CoreServices): void {
   });
 }
 
-function registerLaunchWorkload(services: CoreServices): void {
+function registerLaunchWorkload(services: McpServices): void {
   const { actionsRegistry, auditor } = services;
   actionsRegistry.register({
     name: 'launch-workload',

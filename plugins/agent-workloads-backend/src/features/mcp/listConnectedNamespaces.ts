@@ -6,7 +6,7 @@ import { hasAllWords, toSearchWords } from '../../core/domain/searchWords';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { listConnections } from '../../core/kube/namespaces/listNamespaces';
 import { listConnectedTemplates } from '../../core/kube/templates';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { McpServices } from './services';
 
 /** A pattern can connect more namespaces than fit into a model's context. */
 export const MAX_PATTERN_NAMESPACES = 50;
@@ -20,7 +20,7 @@ interface ConnectedNamespace {
 
 /** The connected namespaces that the caller may see and that match a search, and how many of a pattern's were left out. */
 export function listConnectedNamespaces(
-  clusters: CoreServices['clusters'],
+  clusters: McpServices['clusters'],
   { cluster, search }: { cluster?: string; search?: string },
   { visible, launchable }: PipelineCaller,
 ): { items: ConnectedNamespace[]; omitted: number } {

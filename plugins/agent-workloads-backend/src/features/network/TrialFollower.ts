@@ -1,6 +1,6 @@
 import { getErrorMessage } from '../../core/domain/text';
 import { repeat } from '../../core/runtime/repeat';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { NetworkServices } from './services';
 import { TRIAL_TIMEOUT_SECONDS } from './assessTrial';
 import { refreshTrial, type TrialTarget } from './refreshTrial';
 
@@ -8,10 +8,10 @@ const POLL_INTERVAL_MS = 5_000;
 
 /** Records the outcome of the trials that this replica started, even if nobody waits for it. After a crash, the next read does. */
 export class TrialFollower {
-  readonly #services: CoreServices;
+  readonly #services: NetworkServices;
   readonly #polls = new Map<string, () => void>();
 
-  constructor(services: CoreServices) {
+  constructor(services: NetworkServices) {
     this.#services = services;
   }
 

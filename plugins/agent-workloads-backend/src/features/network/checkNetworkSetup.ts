@@ -6,14 +6,14 @@ import { getSharedValues } from '../../core/config/provisioningConfig';
 import { getErrorMessage } from '../../core/domain/text';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { findEnvironment } from '../../core/kube/templates';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { NetworkServices } from './services';
 import { skippedCheck } from '../provisioning';
 import { checkNetwork, warning } from './checkNetwork';
 import { readEnvironmentNetwork } from './readEnvironmentNetwork';
 
 /** Unknown and invalid keys in the platform's values for a cluster. */
 export function checkSharedValues(
-  services: CoreServices,
+  services: Pick<NetworkServices, 'config'>,
   cluster: string,
 ): SetupLine[] {
   return listValueProblems(getSharedValues(services, cluster)).map(problem =>
@@ -26,7 +26,7 @@ export function checkSharedValues(
 
 /** The state of an environment's network rules, and what its last trial run found. */
 export async function checkNetworkSetup(
-  services: CoreServices,
+  services: Pick<NetworkServices, 'config' | 'trials'>,
   store: ClusterStore,
   namespace: string,
 ): Promise<SetupLine[]> {

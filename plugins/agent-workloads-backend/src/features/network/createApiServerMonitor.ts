@@ -8,7 +8,7 @@ import { getErrorMessage } from '../../core/domain/text';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { repeat } from '../../core/runtime/repeat';
 import type { Service } from '../../core/runtime/Service';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { NetworkServices } from './services';
 import { buildNotificationScope } from '../notifications';
 import { findBlockedApiServer } from './checkNetwork';
 import { readEnvironmentNetwork, tryRead } from './readEnvironmentNetwork';
@@ -16,7 +16,7 @@ import { readEnvironmentNetwork, tryRead } from './readEnvironmentNetwork';
 const POLL_INTERVAL_MS = 30_000;
 
 async function reportIfBlocked(
-  { logger, notifications }: CoreServices,
+  { logger, notifications }: NetworkServices,
   store: ClusterStore,
   { namespace, annotations }: ObjectMeta,
 ): Promise<void> {
@@ -55,7 +55,7 @@ async function reportIfBlocked(
 
 /** Tells an environment's owner when the API server has moved out of its rules, because runs then hang without an error. */
 export function createApiServerMonitor(
-  services: CoreServices,
+  services: NetworkServices,
   store: ClusterStore,
 ): Service {
   let endpoints = '';

@@ -1,10 +1,10 @@
 import { getErrorMessage } from '../../core/domain/text';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { NetworkServices } from './services';
 import type { EnvironmentNetwork } from './readEnvironmentNetwork';
 
 /** A failure must not hide the trial's result. The Workflow's deadline and TTL remove it later. */
 export async function deleteTrialWorkflow(
-  { logger }: CoreServices,
+  { logger }: NetworkServices,
   { store, namespace }: Pick<EnvironmentNetwork, 'store' | 'namespace'>,
   { name, uid }: { name: string; uid: string },
 ): Promise<void> {

@@ -1,7 +1,7 @@
 import type { Request } from 'express';
 import type { NamespaceRef } from '../../core/api/permissions/namespaceResource';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { NetworkServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { listUntestedSecrets } from '../provisioning';
 import { checkSharedValues } from './checkNetworkSetup';
@@ -20,7 +20,7 @@ function toRef({ params }: Request): NamespaceRef {
 
 /** Checks the network rules of environments, and tests environments with trial runs. */
 export function initNetwork(
-  services: CoreServices,
+  services: NetworkServices,
   extensions: ExtensionRegistry,
 ): void {
   for (const { cluster } of services.config.provisioning.sharedServices)

@@ -11,7 +11,8 @@ import { readNetworkSettings } from '../../core/domain/pipeline/network/isolatio
 import { getClusterOrThrow } from '../../core/kube/Clusters';
 import { assertNotConnected } from '../../core/kube/namespaces/requireNamespace';
 import { findStoreWarning } from '../../core/storage/artifacts/selectStore';
-import type { CallContext } from '../../core/wiring/createCoreServices';
+import type { CallContext } from '../../core/api/callers/CallerResolver';
+import type { NetworkServices } from './services';
 import { tryRead } from './readEnvironmentNetwork';
 
 type Values = Readonly<Record<string, unknown>>;
@@ -37,7 +38,7 @@ function chooseRules(
 
 /** Says which network rules an environment would get with these values, and what is wrong with them. Changes nothing. */
 export async function previewNetwork(
-  context: CallContext,
+  context: CallContext<NetworkServices>,
   ref: NamespaceRef,
   given: Values,
 ): Promise<NetworkPreview> {

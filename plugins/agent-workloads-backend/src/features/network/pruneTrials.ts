@@ -1,4 +1,4 @@
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { NetworkServices } from './services';
 import { tryRead } from './readEnvironmentNetwork';
 
 /** Deletes the trials of namespaces that are gone. Age doesn't count, because a trial is an environment's proof of isolation. */
@@ -6,7 +6,7 @@ export async function pruneTrials({
   trials,
   clusterClients,
   logger,
-}: CoreServices): Promise<void> {
+}: NetworkServices): Promise<void> {
   const records = await trials.list();
   for (const { store } of clusterClients) {
     for (const [uid, { cluster, namespace }] of records) {

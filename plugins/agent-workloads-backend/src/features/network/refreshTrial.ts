@@ -6,7 +6,7 @@ import type { IsolationProof } from '../../core/domain/pipeline/network/isolatio
 import { getErrorMessage } from '../../core/domain/text';
 import { findEnvironment } from '../../core/kube/templates';
 import type { TrialRecord } from '../../core/storage/TrialStore';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { NetworkServices } from './services';
 import { TRIAL_TEMPLATE } from '../provisioning';
 import {
   assessTrial,
@@ -28,7 +28,7 @@ export type TrialTarget = Pick<
 
 /** Each trial overwrites the file with the uid of its Workflow. */
 async function checkTrialFile(
-  { artifactStores }: CoreServices,
+  { artifactStores }: NetworkServices,
   { store, namespace }: TrialTarget,
   workflowUid: string,
 ): Promise<SetupLine> {
@@ -59,7 +59,7 @@ async function checkTrialFile(
 }
 
 async function observeTrial(
-  services: CoreServices,
+  services: NetworkServices,
   target: TrialTarget,
   { startedAt, running }: TrialRecord,
   workflow: Workflow | undefined,
@@ -124,7 +124,7 @@ function updateProof(
 
 /** Returns the latest trial, after recording its outcome if it has just ended. Any replica can call it at any time. */
 export async function refreshTrial(
-  services: CoreServices,
+  services: NetworkServices,
   target: TrialTarget,
 ): Promise<TrialRecord | undefined> {
   const { store, namespace, namespaceUid } = target;

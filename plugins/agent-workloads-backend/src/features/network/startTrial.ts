@@ -10,7 +10,7 @@ import { computeRulesDigest } from '../../core/domain/pipeline/network/isolation
 import { getErrorMessage } from '../../core/domain/text';
 import { INSTANCE_ID_LABEL } from '../../core/domain/workload/launch/buildWorkflow';
 import type { TrialRecord } from '../../core/storage/TrialStore';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { NetworkServices } from './services';
 import {
   digestPlatformKeys,
   readTestedKeys,
@@ -47,7 +47,7 @@ function buildTrialWorkflow({ metadata }: WorkflowTemplate): object {
 }
 
 async function submitTrial(
-  services: CoreServices,
+  services: NetworkServices,
   { store, namespace, policies }: EnvironmentNetwork,
 ): Promise<Pick<TrialRecord, 'running' | 'checks'>> {
   const template = await store.readTemplate({
@@ -83,7 +83,7 @@ async function submitTrial(
 
 /** Starts a trial run in place of `previous`. If another caller was faster, returns theirs. */
 export async function startTrial(
-  services: CoreServices,
+  services: NetworkServices,
   environment: EnvironmentNetwork,
   previous: TrialRecord | undefined,
 ): Promise<TrialRecord | undefined> {

@@ -15,7 +15,8 @@ import { requireEnvironment } from '../../core/kube/namespaces/requireNamespace'
 import { findEnvironment } from '../../core/kube/templates';
 import { findStoreWarning } from '../../core/storage/artifacts/selectStore';
 import type { TrialRecord } from '../../core/storage/TrialStore';
-import type { CallContext } from '../../core/wiring/createCoreServices';
+import type { CallContext } from '../../core/api/callers/CallerResolver';
+import type { NetworkServices } from './services';
 import { listUntestedSecrets } from '../provisioning';
 import {
   checkNetwork,
@@ -31,7 +32,10 @@ import { refreshTrial } from './refreshTrial';
 import { startTrial } from './startTrial';
 import type { TrialFollower } from './TrialFollower';
 
-async function openEnvironment(context: CallContext, ref: NamespaceRef) {
+async function openEnvironment(
+  context: CallContext<NetworkServices>,
+  ref: NamespaceRef,
+) {
   const { cluster, namespace } = ref;
   const store = getClusterOrThrow(context.clusters, cluster);
   const { visible, testable } = await context.namespacePermissions.authorize(
@@ -58,7 +62,7 @@ function getState(record: TrialRecord | undefined): EnvironmentTrial['state'] {
 }
 
 async function toTrialView(
-  context: CallContext,
+  context: CallContext<NetworkServices>,
   environment: EnvironmentNetwork,
   record: TrialRecord | undefined,
 ): Promise<Omit<EnvironmentTrial, 'mayStart'>> {
@@ -96,7 +100,7 @@ async function toTrialView(
 }
 
 export async function getEnvironmentTrial(
-  context: CallContext,
+  context: CallContext<NetworkServices>,
   ref: NamespaceRef,
 ): Promise<EnvironmentTrial> {
   const { environment, testable } = await openEnvironment(context, ref);
@@ -109,7 +113,7 @@ export async function getEnvironmentTrial(
 
 /** Replaces a trial that still runs, because the environment may have changed since it started. */
 export async function startEnvironmentTrial(
-  context: CallContext,
+  context: CallContext<NetworkServices>,
   ref: NamespaceRef,
   follower: TrialFollower,
 ): Promise<EnvironmentTrial> {

@@ -8,7 +8,7 @@ import {
 } from '../../core/api/callers/CallerResolver';
 import { describeGateStep } from '../../core/api/views/describeGateStep';
 import { getCurrentApprovers } from '../../core/domain/gate/deadlines';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { NotificationServices } from './services';
 import type { BatchReader } from '../batches';
 import {
   BATCH_NAME_PREFIX,
@@ -25,7 +25,7 @@ import {
 } from './gateNotifications';
 
 type Options = Pick<
-  CoreServices,
+  NotificationServices,
   'callers' | 'clock' | 'liveWorkloads' | 'members' | 'notifications'
 > & { log: NotificationStore; batches: BatchReader };
 

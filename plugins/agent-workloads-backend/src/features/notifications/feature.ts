@@ -4,12 +4,12 @@ import { Notifier } from './Notifier';
 import { remindBatchApprovers } from './remindBatchApprovers';
 import { Reminders } from './Reminders';
 import { addReminderRoutes } from './router';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { NotificationServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 
 /** Notifies approvers about gates, and requesters about results. */
 export function initNotifications(
-  services: CoreServices,
+  services: NotificationServices,
   extensions: ExtensionRegistry,
 ): void {
   const options = {

@@ -1,11 +1,14 @@
 import { NotAllowedError } from '@backstage/errors';
 import type { RequestResult } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { assertPerson } from '../../core/api/callers/CallerResolver';
+import {
+  type CallContext,
+  assertPerson,
+} from '../../core/api/callers/CallerResolver';
 import {
   getCurrentApprovers,
   getCurrentDeadline,
 } from '../../core/domain/gate/deadlines';
-import type { CallContext } from '../../core/wiring/createCoreServices';
+import type { NotificationServices } from './services';
 import { readVisibleBatch, type BatchReader } from '../batches';
 import {
   BATCH_NAME_PREFIX,
@@ -18,7 +21,10 @@ import { formatReminded, isCoolingDown } from './Reminders';
 
 /** Sends one reminder to everybody who can decide at a gate of the batch, with their closest deadline. */
 export async function remindBatchApprovers(
-  context: CallContext & { batches: BatchReader; log: NotificationStore },
+  context: CallContext<NotificationServices> & {
+    batches: BatchReader;
+    log: NotificationStore;
+  },
   id: string,
 ): Promise<RequestResult> {
   const { batches: reader, log, members, notifications, clock } = context;

@@ -18,7 +18,7 @@ import {
   type PipelineKey,
 } from '../../core/policy/findPolicy';
 import type { RegoEngine } from '../../core/policy/RegoEngine';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { PolicyServices } from './services';
 
 export interface PipelineRef {
   cluster: string;
@@ -32,12 +32,12 @@ export interface PipelineAccess {
   editable: NamespaceDecision;
 }
 
-export type PolicyServices = CoreServices & {
+export type PolicyDependencies = PolicyServices & {
   /** An engine of its own, so that no trial delays a gate. */
   rego: RegoEngine;
 };
 
-export type PolicyContext = PolicyServices &
+export type PolicyContext = PolicyDependencies &
   CallOptions & { signal: AbortSignal };
 
 /** Throws if the pipeline does not exist or the caller may not see it. */

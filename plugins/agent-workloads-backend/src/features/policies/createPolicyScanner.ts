@@ -2,11 +2,11 @@ import { stringifyError } from '@backstage/errors';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { createControllerService } from '../../core/runtime/createControllerService';
 import type { Service } from '../../core/runtime/Service';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { PolicyServices } from './services';
 
 /** Records the policies from before OPA at the first start after the upgrade, and retries until it has them all. */
 export function createPolicyScanner(
-  { clock, logger, policyHolds }: CoreServices,
+  { clock, logger, policyHolds }: PolicyServices,
   store: ClusterStore,
 ): Service {
   return createControllerService(

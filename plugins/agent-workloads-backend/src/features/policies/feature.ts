@@ -1,6 +1,6 @@
 import { createPolicyScanner } from './createPolicyScanner';
 import { addPolicyRoutes } from './router';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { PolicyServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { registerAddRule } from './ruleRequests';
 import { sendRuleDigests } from './sendRuleDigests';
@@ -11,7 +11,7 @@ const TRIAL_TIMEOUT_MS = 30_000;
 
 /** The policy editor with its trials, and team rules. */
 export function initPolicies(
-  services: CoreServices,
+  services: PolicyServices,
   extensions: ExtensionRegistry,
 ): void {
   const { autoApprovals, scheduler } = services;

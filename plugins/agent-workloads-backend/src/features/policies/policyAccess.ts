@@ -5,7 +5,7 @@ import { isCatalogRef } from '../../core/api/permissions/roles/isCatalogRef';
 import type { NamespaceScope } from '../../core/api/permissions/roles/Roles';
 import { isUserOrGroup } from '../../core/domain/pipeline/connected/launchers';
 import { createTemplateLookup } from '../../core/kube/templates';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { PolicyServices } from './services';
 import {
   authorizePipelineRead,
   type PipelineAccess,
@@ -17,7 +17,7 @@ import {
 export function listGovernors({
   approvalsConfig: { governors },
   config,
-}: Pick<CoreServices, 'approvalsConfig' | 'config'>): string[] {
+}: Pick<PolicyServices, 'approvalsConfig' | 'config'>): string[] {
   return governors.length > 0
     ? [...governors]
     : config.administrators.filter(isCatalogRef);
@@ -25,7 +25,7 @@ export function listGovernors({
 
 /** Where the caller may add a rule that Backstage has generated. That is all that `approvals.governors` may change. */
 export function getRuleAcceptance(
-  { approvalsConfig }: Pick<CoreServices, 'approvalsConfig'>,
+  { approvalsConfig }: Pick<PolicyServices, 'approvalsConfig'>,
   { editable }: PipelineAccess,
 ): Allowed<NamespaceScope> {
   return editable.withHolders({ lists: [approvalsConfig.governors] });

@@ -7,7 +7,7 @@ import {
   type PipelineKey,
 } from '../../core/policy/findPolicy';
 import { retryOnConflict } from '../../core/runtime/retryOnConflict';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { PolicyServices } from './services';
 import { getPolicyDraft } from './authorizePipelineRead';
 import { removeTeamRule } from './domain/editRules';
 import { deleteRuleRequests } from './ruleRequests';
@@ -16,7 +16,7 @@ const MAX_TRIES = 20;
 
 /** Ends the trust that a pipeline has earned. Apart from its team rules, its policy can only make verdicts stricter. */
 export async function revokeAutoApprovals(
-  services: CoreServices,
+  services: Pick<PolicyServices, 'db' | 'gateEvaluations' | 'policyChanges'>,
   { name: cluster, clusterUid }: ClusterStore,
   key: PipelineKey,
 ): Promise<void> {
@@ -34,7 +34,7 @@ export async function revokeAutoApprovals(
  * that could affect a denial.
  */
 export async function deleteTeamRules(
-  { policyHolds }: CoreServices,
+  { policyHolds }: Pick<PolicyServices, 'policyHolds'>,
   store: ClusterStore,
   key: PipelineKey,
 ): Promise<void> {

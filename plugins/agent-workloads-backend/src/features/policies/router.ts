@@ -2,7 +2,7 @@ import type { Request, Router } from 'express';
 import type { RouteHelpers, HttpCaller } from '../../core/api/rest/handlers';
 import { parseObjectRefParams } from '../../core/api/rest/requestParams';
 import type {
-  PolicyServices,
+  PolicyDependencies,
   PolicyContext,
   PipelineRef,
 } from './authorizePipelineRead';
@@ -21,7 +21,7 @@ const POLICY_PATH = '/pipelines/:cluster/:namespace/:name/policy';
 
 /** The routes for pipeline policies and team rules. */
 export function addPolicyRoutes(
-  services: PolicyServices,
+  services: PolicyDependencies,
   router: Router,
   { mutate, read, readAsUser }: RouteHelpers,
 ): void {

@@ -11,7 +11,7 @@ import { withAuditEvent } from '../../core/runtime/audited';
 import type {
   PipelineRef,
   PolicyContext,
-  PolicyServices,
+  PolicyDependencies,
 } from './authorizePipelineRead';
 import { addRule, type NewRule } from './addRule';
 import { listGovernors } from './policyAccess';
@@ -95,7 +95,7 @@ export async function requestRule(
 }
 
 /** The action runner runs this action with the approver's permissions. */
-export function registerAddRule(context: PolicyServices): void {
+export function registerAddRule(context: PolicyDependencies): void {
   const { actionsRegistry, auditor } = context;
   actionsRegistry.register({
     name: ADD_RULE,
@@ -136,7 +136,7 @@ export function registerAddRule(context: PolicyServices): void {
 
 /** Approving one of the pipeline's requests adds no rule afterwards. */
 export async function deleteRuleRequests(
-  { db }: Pick<PolicyServices, 'db'>,
+  { db }: Pick<PolicyDependencies, 'db'>,
   ref: PipelineRef,
 ): Promise<void> {
   await db('rule_requests')
@@ -149,7 +149,7 @@ function formatPipeline({ cluster, namespace, name }: PipelineRef): string {
 }
 
 async function getStored(
-  context: PolicyServices,
+  context: PolicyDependencies,
   id: string,
 ): Promise<StoredRuleRequest & { offer: RuleOffer }> {
   const row = await context.db('rule_requests').where({ id }).first();

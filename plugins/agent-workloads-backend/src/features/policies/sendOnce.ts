@@ -1,8 +1,8 @@
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { PolicyServices } from './services';
 
 /** Sends unless this occasion is the last one that was sent under the key. */
 export async function sendOnce(
-  { db }: Pick<CoreServices, 'db'>,
+  { db }: Pick<PolicyServices, 'db'>,
   key: string,
   occasion: string,
   send: () => Promise<void>,

@@ -25,7 +25,7 @@ import {
 } from '../../core/policy/findPolicy';
 import { buildPolicyPageLink } from './buildPolicyPageLink';
 import { buildNotificationScope } from '../notifications';
-import type { PolicyServices } from './authorizePipelineRead';
+import type { PolicyDependencies } from './authorizePipelineRead';
 import { sendOnce } from './sendOnce';
 
 /** Two weeks, so that two digests announce a rule's expiry. */
@@ -49,7 +49,9 @@ const REVIEW_NOTICE: Notice = {
 // Tells the authors of each team rule when it needs them, and on Monday what it auto-approved last week.
 
 /** Sends the digests that are due. Those that fail are retried on the next call. */
-export async function sendRuleDigests(services: PolicyServices): Promise<void> {
+export async function sendRuleDigests(
+  services: PolicyDependencies,
+): Promise<void> {
   const { clusters, policyChanges, logger } = services;
   const warn = (error: unknown) =>
     void logger.warn('Failed to send team rule digests', {
@@ -67,7 +69,7 @@ export async function sendRuleDigests(services: PolicyServices): Promise<void> {
 }
 
 async function sendFor(
-  services: PolicyServices,
+  services: PolicyDependencies,
   store: ClusterStore,
   key: PipelineKey,
 ): Promise<void> {
@@ -109,7 +111,7 @@ async function sendFor(
 }
 
 async function sendWeekly(
-  { autoApprovals, rego }: PolicyServices,
+  { autoApprovals, rego }: PolicyDependencies,
   id: PipelineId,
   last: LastPolicyChange,
   today: string,

@@ -6,7 +6,7 @@ import { isRecord } from '../../core/domain/isRecord';
 import { getErrorMessage } from '../../core/domain/text';
 import { systemClock } from '../../core/runtime/Clock';
 import { raceWithTimeout } from '../../core/runtime/raceWithTimeout';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ProvisioningServices } from './services';
 
 const CATALOG_TIMEOUT_MS = 5_000;
 
@@ -32,7 +32,7 @@ export class CatalogTemplates {
       auth,
       catalog,
       logger,
-    }: Pick<CoreServices, 'auth' | 'catalog' | 'logger'>,
+    }: Pick<ProvisioningServices, 'auth' | 'catalog' | 'logger'>,
     refs: readonly string[],
   ): Promise<CatalogTemplates> {
     const entityRefs = [...new Set(refs)];

@@ -9,10 +9,8 @@ import { EnvironmentRemover } from './environments/EnvironmentRemover';
 import { Provisioner, type ProvisionerOptions } from './apply/Provisioner';
 import type { ClusterObjects } from '../../core/kube/ClusterObjects';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
-import type {
-  CallContext,
-  CoreServices,
-} from '../../core/wiring/createCoreServices';
+import type { CallContext } from '../../core/api/callers/CallerResolver';
+import type { ProvisioningServices } from './services';
 import { withPipelineInheritance } from './pipelines/withPipelineInheritance';
 
 /** The provisioning services of one cluster. */
@@ -28,7 +26,7 @@ export interface ClusterProvisioning {
 
 /** Every operation gets the provisioner here, so that none can use it in a connected namespace. */
 export function getProvisioning(
-  context: CallContext,
+  context: CallContext<ProvisioningServices>,
   cluster: string,
   targets: ReadonlyArray<{ namespace: string }>,
 ): ClusterProvisioning {
@@ -44,7 +42,7 @@ export function getProvisioning(
 
 /** Undefined if the cluster has no provisioner account. */
 export function findProvisioning(
-  services: CoreServices,
+  services: ProvisioningServices,
   cluster: string,
 ): ClusterProvisioning | undefined {
   const { clusterClients, clock, logger } = services;

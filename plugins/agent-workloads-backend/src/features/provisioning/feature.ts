@@ -9,14 +9,14 @@ import { addProvisioningRoutes } from './router';
 import { readBudget } from '../../core/domain/pipeline/budget';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
 import { findEnvironment } from '../../core/kube/templates';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ProvisioningServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { findProvisioning } from './createProvisioning';
 import { describeInheritance } from './pipelines/pipelineDependents';
 
 /** Creates, checks and removes environments, in clusters with a provisioner account. */
 export function initProvisioning(
-  services: CoreServices,
+  services: ProvisioningServices,
   extensions: ExtensionRegistry,
 ): void {
   registerDeleteEnvironment(services);

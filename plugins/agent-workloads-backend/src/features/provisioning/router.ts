@@ -11,7 +11,7 @@ import {
   getValidatedQuery,
   parseObjectRefParams,
 } from '../../core/api/rest/requestParams';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ProvisioningServices } from './services';
 import {
   createArgoNamespace,
   planArgoNamespace,
@@ -34,7 +34,7 @@ const MAX_AUDITED_OBJECTS = 50;
 
 /** Creates and removes environments. Only for people; a service may act on behalf of a person. */
 export function addProvisioningRoutes(
-  services: CoreServices,
+  services: ProvisioningServices,
   router: Router,
   { mutate, read, readAsUser }: RouteHelpers,
 ): void {

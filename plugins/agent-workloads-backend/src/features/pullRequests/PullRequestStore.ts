@@ -19,7 +19,7 @@ import type {
   HistoryFilter,
 } from '../../core/storage/history/records';
 import { toStorableRow } from '../../core/storage/history/storable';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { PullRequestServices } from './services';
 import { planNextPoll } from './pollSchedule';
 import { toPullRequestView } from './toPullRequestView';
 import {
@@ -83,9 +83,11 @@ const parseRow = (row: {
 /** The tracked pull requests. They outlive their workloads, also in the archive. */
 export class PullRequestStore {
   readonly #db: Knex;
-  readonly #services: Pick<CoreServices, 'clock' | 'settings'>;
+  readonly #services: Pick<PullRequestServices, 'clock' | 'settings'>;
 
-  constructor(services: Pick<CoreServices, 'db' | 'clock' | 'settings'>) {
+  constructor(
+    services: Pick<PullRequestServices, 'db' | 'clock' | 'settings'>,
+  ) {
     this.#db = services.db;
     this.#services = services;
   }

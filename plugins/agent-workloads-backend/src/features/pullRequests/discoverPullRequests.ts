@@ -3,7 +3,7 @@ import type { AttemptRecord } from '../../core/storage/history/records';
 import { mapLimited } from '../../core/storage/runFiles/mapLimited';
 import { RunFiles } from '../../core/storage/runFiles/RunFiles';
 import { toArchivedRun } from '../../core/storage/runFiles/storedRun';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { PullRequestServices } from './services';
 import type { PullRequestStore } from './PullRequestStore';
 import { parseReportedUrl, type TrackedPullRequest } from './tracking';
 
@@ -19,7 +19,7 @@ const wasApproved = ({ status }: AttemptRecord): boolean =>
 
 /** Starts to track the pull requests that ended runs have reported. */
 export async function discoverPullRequests(
-  services: CoreServices,
+  services: PullRequestServices,
   store: PullRequestStore,
   signal: AbortSignal,
 ): Promise<void> {
@@ -60,7 +60,11 @@ export function findReported(
 }
 
 function openApprovedRun(
-  { getArtifactStore, execution, artifactTimeoutMs: timeoutMs }: CoreServices,
+  {
+    getArtifactStore,
+    execution,
+    artifactTimeoutMs: timeoutMs,
+  }: PullRequestServices,
   record: AttemptRecord,
   signal: AbortSignal,
 ): RunFiles | undefined {

@@ -8,10 +8,8 @@ import {
 import { getValidatedQuery } from '../../core/api/rest/requestParams';
 import { normalizeTargetRef } from '../../core/domain/pipeline/target';
 import type { HistoryFilter } from '../../core/storage/history/records';
-import type {
-  CallContext,
-  CoreServices,
-} from '../../core/wiring/createCoreServices';
+import type { CallContext } from '../../core/api/callers/CallerResolver';
+import type { PullRequestServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { discoverPullRequests } from './discoverPullRequests';
 import { GitServers } from './GitServers';
@@ -24,7 +22,7 @@ const MAX_LISTED = 50;
 
 /** Follows the pull requests that runs have opened. */
 export function initPullRequests(
-  services: CoreServices,
+  services: PullRequestServices,
   extensions: ExtensionRegistry,
 ): void {
   const { db, clock, config, scheduler } = services;
@@ -77,7 +75,7 @@ export function initPullRequests(
 async function getReadableFilter({
   permissions,
   credentials,
-}: CallContext): Promise<HistoryFilter> {
+}: CallContext<PullRequestServices>): Promise<HistoryFilter> {
   const { readable, results } = await permissions.authorize(credentials, {
     readable: agentWorkloadReadPermission,
     results: agentWorkloadArtifactReadPermission,
@@ -87,7 +85,7 @@ async function getReadableFilter({
 
 /** Only marks them. The poller reads them, within its budget. */
 async function refreshPullRequests(
-  context: CallContext,
+  context: CallContext<PullRequestServices>,
   store: PullRequestStore,
   urls: string[],
 ): Promise<RequestResult> {
@@ -108,7 +106,7 @@ async function refreshPullRequests(
 }
 
 async function listPullRequests(
-  context: CallContext,
+  context: CallContext<PullRequestServices>,
   store: PullRequestStore,
   query: { target: string },
 ): Promise<{ items: TargetPullRequest[] }> {

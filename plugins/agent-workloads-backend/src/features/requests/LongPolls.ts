@@ -1,6 +1,6 @@
 import type { Approval } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ReadOptions } from '../../core/api/artifacts/readArtifacts';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { RequestServices } from './services';
 import { getApproval } from './answers';
 import { recordReceipt } from './recordReceipt';
 import { hasResult, isUndecided } from './toApprovalView';
@@ -14,12 +14,12 @@ const HELD_POLL_MS = 5_000;
 
 /** The calls that wait for an answer. Every replica watches the workloads and the stops, and wakes its own calls. */
 export class LongPolls {
-  readonly #services: CoreServices;
+  readonly #services: RequestServices;
   /** By the request's id, which is also the name of its workload. */
   readonly #wakers = new Map<string, Set<() => void>>();
   #isStopping = false;
 
-  constructor(services: CoreServices) {
+  constructor(services: RequestServices) {
     this.#services = services;
     for (const { workloads } of services.clusters.values())
       workloads.onChange(({ metadata }) => this.#wake(metadata.name));

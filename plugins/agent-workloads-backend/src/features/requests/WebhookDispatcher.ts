@@ -15,7 +15,7 @@ import type {
   WebhookDelivery,
   WebhookEvent,
 } from '../../core/storage/RequestStore';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { RequestServices } from './services';
 import { recordReceipt } from './recordReceipt';
 import { hasResult, isUndecided } from './toApprovalView';
 
@@ -46,13 +46,13 @@ const RESYNC_INTERVAL_MS = 10 * 60_000;
 
 /** Delivers webhooks at least once. Pending deliveries are in the database, so any replica can resume them. */
 export class WebhookDispatcher {
-  readonly #services: CoreServices;
+  readonly #services: RequestServices;
   readonly #read: ReadApproval;
   readonly #controller: Controller;
   #pendingIds: Promise<Set<string>> | undefined;
   #ends: Array<() => void> = [];
 
-  constructor(services: CoreServices, read: ReadApproval) {
+  constructor(services: RequestServices, read: ReadApproval) {
     this.#services = services;
     this.#read = read;
     this.#controller = new Controller({

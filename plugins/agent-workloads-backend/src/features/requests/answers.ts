@@ -32,7 +32,7 @@ import {
 import { hasErrorName } from '../../core/runtime/hasErrorName';
 import { ignoreNotFound } from '../../core/runtime/ignoreNotFound';
 import type { StoredRequest } from '../../core/storage/RequestStore';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { RequestServices } from './services';
 import {
   isCarriedOut,
   isUndecided,
@@ -44,7 +44,7 @@ import { mergeApprovals } from './mergeApprovals';
 
 /** For a caller who may read the workload of the request, and its artifacts. */
 export async function getApproval(
-  services: CoreServices,
+  services: RequestServices,
   id: string,
   caller: ReadOptions,
 ): Promise<Approval> {
@@ -64,7 +64,7 @@ export async function getApproval(
 }
 
 export async function getApprovalOfWorkload(
-  services: CoreServices,
+  services: RequestServices,
   ref: WorkloadRef,
   caller: ReadOptions,
 ): Promise<Approval> {
@@ -76,7 +76,7 @@ export async function getApprovalOfWorkload(
 
 /** Stops the request's workload. The answer shows whether that came in time. */
 export async function withdrawRequest(
-  services: CoreServices,
+  services: RequestServices,
   id: string,
   caller: ReadOptions,
 ): Promise<Approval> {
@@ -124,7 +124,7 @@ export async function withdrawRequest(
 }
 
 async function assertMayStopArchived(
-  services: CoreServices,
+  services: RequestServices,
   ref: WorkloadRef,
   { credentials }: ReadOptions,
 ): Promise<void> {
@@ -145,7 +145,7 @@ async function assertMayStopArchived(
  * not have yet.
  */
 async function readAnswer(
-  services: CoreServices,
+  services: RequestServices,
   ref: WorkloadRef,
   stored: StoredRequest | undefined,
   caller: ReadOptions,
@@ -237,7 +237,7 @@ async function readAnswer(
 
 /** A database that was restored from a backup lacks the revocations since then. */
 async function findLostRevocation(
-  { revocations }: CoreServices,
+  { revocations }: RequestServices,
   approval: Approval,
   request: StoredRequest | undefined,
 ): Promise<{ deletedBy?: string; problem?: string }> {
@@ -256,7 +256,7 @@ async function findLostRevocation(
 
 /** An approval can be used at any time, also after its run has ended or was archived. */
 async function admitAnswer(
-  { admit }: CoreServices,
+  { admit }: RequestServices,
   approval: Approval,
   target: StopTarget,
   dossiers: readonly Dossier[],
@@ -277,7 +277,7 @@ async function admitAnswer(
 
 /** A stop counts from the moment it is recorded. The workload's conditions only show it after Argo has ended the run. */
 function findInterruption(
-  services: CoreServices,
+  services: RequestServices,
   workload: WorkloadDetail,
   attempt: AttemptSnapshot,
   request: StoredRequest | undefined,

@@ -7,7 +7,7 @@ import {
 } from '../../core/api/rest/requestParams';
 import { BODY_LIMIT } from '../../core/api/rest/validation';
 import { withAuditEvent } from '../../core/runtime/audited';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { RequestServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { getApproval, getApprovalOfWorkload, withdrawRequest } from './answers';
 import { LongPolls } from './LongPolls';
@@ -19,7 +19,7 @@ import { WebhookDispatcher } from './WebhookDispatcher';
 
 /** Lets clients ask for approval with one call, and gives them the answer. */
 export function initRequests(
-  services: CoreServices,
+  services: RequestServices,
   extensions: ExtensionRegistry,
 ): void {
   const polls = new LongPolls(services);
@@ -37,7 +37,7 @@ export function initRequests(
 }
 
 function addRoutes(
-  services: CoreServices,
+  services: RequestServices,
   polls: LongPolls,
   router: Router,
   { read }: RouteHelpers,

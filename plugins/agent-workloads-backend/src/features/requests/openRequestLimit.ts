@@ -2,7 +2,7 @@ import { isFinalPhase } from '@agent-workloads/backstage-plugin-agent-workloads-
 import { NotAllowedError } from '@backstage/errors';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
 import type { OpenRequest } from '../../core/storage/RequestStore';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { RequestServices } from './services';
 
 /** Longer than a call to the cluster can take. */
 const CREATE_TIMEOUT_MS = 2 * 60_000;
@@ -22,7 +22,7 @@ export function isAbandoned(
  * call does not grow with the number of past requests.
  */
 export async function assertBelowLimit(
-  services: CoreServices,
+  services: RequestServices,
   {
     id,
     caller,
@@ -56,7 +56,7 @@ function limitError(caller: string, max: number): Error {
 }
 
 async function isOpen(
-  services: CoreServices,
+  services: RequestServices,
   request: OpenRequest,
 ): Promise<boolean> {
   const { liveWorkloads, clock } = services;

@@ -1,13 +1,13 @@
 import type { Approval } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { RequestServices } from './services';
 
 /**
  * Records that a client gets this answer, if it is a usable approval. Nobody waits for the write, because it would come
  * between the admission check and the answer. If it fails, an emergency stop lists the approval as not received.
  */
 export function recordReceipt(
-  { execution, logger }: CoreServices,
+  { execution, logger }: RequestServices,
   { id, state, isHeld, workload }: Approval,
   signal: AbortSignal,
 ): void {

@@ -6,13 +6,13 @@ import { withdrawRequest } from './answers';
 import type { LongPolls } from './LongPolls';
 import { submitRequest } from './submitRequest';
 import { withAuditEvent } from '../../core/runtime/audited';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { RequestServices } from './services';
 
 const READ_TIMEOUT_MS = 60_000;
 
 /** The routes below /approvals, for MCP clients. */
 export function registerApprovalActions(
-  services: CoreServices,
+  services: RequestServices,
   polls: LongPolls,
 ): void {
   registerRequestApproval(services);
@@ -20,7 +20,7 @@ export function registerApprovalActions(
   registerWithdrawApproval(services);
 }
 
-function registerRequestApproval(services: CoreServices): void {
+function registerRequestApproval(services: RequestServices): void {
   services.actionsRegistry.register({
     name: 'request-approval',
     title: 'Ask people for an approval',
@@ -226,7 +226,10 @@ function registerRequestApproval(services: CoreServices): void {
   });
 }
 
-function registerGetApproval(services: CoreServices, polls: LongPolls): void {
+function registerGetApproval(
+  services: RequestServices,
+  polls: LongPolls,
+): void {
   services.actionsRegistry.register({
     name: 'get-approval',
     title: 'Get the answer to a request for approval',
@@ -256,7 +259,7 @@ function registerGetApproval(services: CoreServices, polls: LongPolls): void {
   });
 }
 
-function registerWithdrawApproval(services: CoreServices): void {
+function registerWithdrawApproval(services: RequestServices): void {
   services.actionsRegistry.register({
     name: 'withdraw-approval',
     title: 'Withdraw a request for approval',

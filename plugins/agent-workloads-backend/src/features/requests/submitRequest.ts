@@ -35,7 +35,7 @@ import { getClusterOrThrow } from '../../core/kube/Clusters';
 import { requireEnvironment } from '../../core/kube/namespaces/requireNamespace';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
 import type { StoredRequest } from '../../core/storage/RequestStore';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { RequestServices } from './services';
 import { normalizeRequest } from './normalizeRequest';
 import { buildRequestParameters } from './buildRequestParameters';
 import { toAskedApproval } from './toApprovalView';
@@ -78,7 +78,7 @@ const CONFIG_KEY = 'agentWorkloads.approvals';
  * the workload is gone. Only the backend's own requests pass `requester`, the entity that they are for.
  */
 export async function submitRequest(
-  services: CoreServices,
+  services: RequestServices,
   request: ApprovalRequest,
   credentials: BackstageCredentials,
   key?: string,
@@ -143,7 +143,7 @@ export async function submitRequest(
 
 /** True if this is the workload of a request that the backend itself has made. */
 export async function isOwnRequest(
-  services: CoreServices,
+  services: RequestServices,
   { name, uid }: { name: string; uid: string },
 ): Promise<boolean> {
   const { auth, execution } = services;
@@ -157,7 +157,7 @@ export async function isOwnRequest(
 
 /** Runs the checks of `submitRequest` without creating anything. */
 export async function previewRequest(
-  services: CoreServices,
+  services: RequestServices,
   request: ApprovalRequest,
   credentials: BackstageCredentials,
   key?: string,
@@ -182,7 +182,7 @@ export async function previewRequest(
 
 /** The request that was already submitted with this key. Throws if its content differs. */
 async function findExisting(
-  services: CoreServices,
+  services: RequestServices,
   call: ApprovalCall,
 ): Promise<StoredRequest | undefined> {
   const { execution, clusters, clock } = services;
@@ -201,7 +201,7 @@ async function findExisting(
 
 /** Everything that can refuse a new request, including the cluster's schema and admission. */
 async function checkCall(
-  services: CoreServices,
+  services: RequestServices,
   call: ApprovalCall,
 ): Promise<ValidatedCall> {
   const launch = await prepareCall(services, call);
@@ -236,7 +236,7 @@ async function checkCall(
 }
 
 async function resolveCall(
-  services: CoreServices,
+  services: RequestServices,
   sent: ApprovalRequest,
   credentials: BackstageCredentials,
   key: string = randomUUID(),
@@ -289,7 +289,7 @@ async function resolveCall(
 }
 
 async function prepareCall(
-  services: CoreServices,
+  services: RequestServices,
   call: ApprovalCall,
 ): Promise<ValidatedCall> {
   const { execution, approvalsConfig } = services;
@@ -351,7 +351,7 @@ async function prepareCall(
  * deadline.
  */
 async function checkApproverCount(
-  services: CoreServices,
+  services: RequestServices,
   { terms }: PreparedLaunch,
 ): Promise<Problem[]> {
   const { approverValidator } = services;
@@ -364,7 +364,7 @@ async function checkApproverCount(
 
 /** Checks the permission first, so that unauthorized callers learn nothing about a namespace or its templates. */
 async function getPipeline(
-  services: CoreServices,
+  services: RequestServices,
   { credentials, cluster, namespace, pipeline: name }: ApprovalCall,
 ) {
   const { clusters, namespacePermissions } = services;
@@ -386,7 +386,7 @@ async function getPipeline(
 
 /** After an error, looks for the workload: the cluster may have created it even though the response was lost. */
 async function createOrFind(
-  services: CoreServices,
+  services: RequestServices,
   launch: RequestLaunch,
 ): Promise<{ uid: string; isNew: boolean }> {
   const { metadata } = launch.workload;
@@ -423,7 +423,7 @@ function computeCallDigest(sent: ApprovalRequest): string {
 }
 
 function createRequestWorkload(
-  services: CoreServices,
+  services: RequestServices,
   { store, workload: { metadata, spec }, by, annotations }: RequestLaunch,
   { dryRun }: { dryRun: boolean },
 ) {

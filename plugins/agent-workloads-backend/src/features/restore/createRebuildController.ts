@@ -11,7 +11,7 @@ import { createObjectController } from '../../core/reconciler/createObjectContro
 import { parseQueueKey } from '../../core/reconciler/queueKeys';
 import type { Service } from '../../core/runtime/Service';
 import { GATELESS_RETENTION_MS } from '../../core/storage/WatermarkStore';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { RestoreServices } from './services';
 import { RUN_LIMITS, type RunLimits } from '../externalRuns';
 import { trackRunEnd } from '../notifications';
 
@@ -24,7 +24,7 @@ const CACHE_RETRY_MS = 5_000;
  * compares them with the archive again, so a crash loses nothing. It has its own queue, so it never delays a gate.
  */
 export function createRebuildController(
-  services: CoreServices,
+  services: RestoreServices,
   store: ClusterStore,
   limits: RunLimits = RUN_LIMITS,
 ): Service {
@@ -104,7 +104,7 @@ export function createRebuildController(
 
 /** False if the caches don't confirm this version of the workload. */
 async function rebuildRecord(
-  services: CoreServices,
+  services: RestoreServices,
   store: ClusterStore,
   workload: AgentWorkload,
   signal: AbortSignal,

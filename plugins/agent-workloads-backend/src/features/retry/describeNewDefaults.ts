@@ -3,14 +3,15 @@ import type { LiveWorkload } from '../../core/api/read/LiveWorkloads';
 import { showParameterChanges } from '../../core/api/views/showParameters';
 import { truncate } from '../../core/domain/text';
 import type { AttemptRecord } from '../../core/storage/history/records';
-import type { CallContext } from '../../core/wiring/createCoreServices';
+import type { CallContext } from '../../core/api/callers/CallerResolver';
+import type { RetryServices } from './services';
 
 const MAX_LISTED = 10;
 const MAX_VALUE_LENGTH = 100;
 
 /** Warns of the defaults that have changed since the run started, with the values that the caller may see. */
 export async function describeNewDefaults(
-  context: CallContext,
+  context: CallContext<RetryServices>,
   live: LiveWorkload,
   records: readonly AttemptRecord[],
 ): Promise<string[]> {

@@ -12,7 +12,7 @@ import {
 } from '../../core/api/rest/requestParams';
 import { runWorkloadAgain } from '../../core/api/control/runWorkloadAgain';
 import { previewRunAgain } from '../../core/api/gates/previewRunAgain';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { RetryServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { findOutsideRun } from './operators/OutsideRun';
 import { previewResubmission, resubmitRun } from './operators/resubmitRun';
@@ -27,7 +27,7 @@ const PATH = '/workloads/:cluster/:namespace/:name';
 
 /** Repeats runs: those that Backstage launched, and for a namespace's operators also outside runs and CronWorkflows. */
 export function initRetry(
-  services: CoreServices,
+  services: RetryServices,
   extensions: ExtensionRegistry,
 ): void {
   extensions.addRoutes((router, helpers) =>
@@ -37,7 +37,7 @@ export function initRetry(
 }
 
 function addRoutes(
-  services: CoreServices,
+  services: RetryServices,
   router: Router,
   { read, mutate }: RouteHelpers,
 ): void {

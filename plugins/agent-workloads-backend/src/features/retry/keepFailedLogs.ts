@@ -8,13 +8,14 @@ import { hasErrorName } from '../../core/runtime/hasErrorName';
 import type { AttemptRecord } from '../../core/storage/history/records';
 import { mapLimited } from '../../core/storage/runFiles/mapLimited';
 import { readLogEnd } from '../logs';
+import type { RetryServices } from './services';
 
 const MAX_LOGS = 20;
 const CONCURRENCY = 4;
 
 /** A retry deletes the failed pods, and its steps overwrite the stored logs. So the archive keeps how they ended. */
 export async function keepFailedLogs(
-  context: ReadContext,
+  context: ReadContext<RetryServices>,
   ref: WorkloadRef & { attempt: number },
   { removed }: NodeReset,
 ): Promise<NonNullable<AttemptRecord['replacedSteps']>> {

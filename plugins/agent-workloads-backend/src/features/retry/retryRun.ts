@@ -18,6 +18,7 @@ import { retryOnConflict } from '../../core/runtime/retryOnConflict';
 import { describeNewDefaults } from './describeNewDefaults';
 import { keepFailedLogs } from './keepFailedLogs';
 import { planRetry, type RetryPlan } from './planRetry';
+import type { RetryServices } from './services';
 
 /** The controller and Argo still write for a moment after a run has ended. */
 const MAX_TRIES = 4;
@@ -25,7 +26,7 @@ const MAX_TRIES = 4;
 type Answer = RetryPlan | { kind: 'settled' | 'refused'; message: string };
 
 export async function previewRetry(
-  context: ReadContext,
+  context: ReadContext<RetryServices>,
   ref: WorkloadRef,
 ): Promise<RetryPreview> {
   const { by, read } = await authorizeRunAgain(context, ref);
@@ -68,7 +69,7 @@ export async function previewRetry(
 
 /** One write resets the Workflow, so a crash leaves either the failed run or one retried run. The controller does the rest. */
 export async function retryRun(
-  context: ReadContext,
+  context: ReadContext<RetryServices>,
   ref: WorkloadRef,
   { attempt }: RetryRequest,
 ): Promise<RequestResult> {
@@ -103,7 +104,7 @@ export async function retryRun(
 }
 
 async function checkRetry(
-  context: ReadContext,
+  context: ReadContext<RetryServices>,
   live: LiveWorkload,
   { attempt, by }: { attempt: number; by: string },
 ): Promise<Answer> {

@@ -11,7 +11,10 @@ import type { Allowed } from '../../core/api/permissions/authorizeBatch';
 import type { NamespaceDecision } from '../../core/api/permissions/NamespacePermissions';
 import type { NamespaceScope } from '../../core/api/permissions/roles/Roles';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
-import type { Person } from '../../core/api/callers/CallerResolver';
+import type {
+  CallContext,
+  Person,
+} from '../../core/api/callers/CallerResolver';
 import { describeLaunch } from '../../core/api/callers/assertLauncher';
 import { describeReadOnly } from '../../core/domain/pipeline/connected/readOnly';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
@@ -21,7 +24,7 @@ import {
   findWriteRefusal,
 } from '../../core/kube/namespaces/requireNamespace';
 import { getConnection } from '../../core/kube/namespaces/getConnection';
-import type { CallContext } from '../../core/wiring/createCoreServices';
+import type { ScheduleServices } from './services';
 import {
   getLaunchScope,
   scheduleNotFoundError,
@@ -43,7 +46,12 @@ export interface StoredSchedule {
 
 /** Reads live, not from the cache: people must act on the version that was checked. */
 export async function readSchedule(
-  { clusters, permissions, sealer, credentials }: CallContext,
+  {
+    clusters,
+    permissions,
+    sealer,
+    credentials,
+  }: CallContext<Pick<ScheduleServices, 'clusters' | 'permissions' | 'sealer'>>,
   ref: WorkloadRef,
 ): Promise<StoredSchedule> {
   const store = getClusterOrThrow(clusters, ref.cluster);
@@ -81,7 +89,7 @@ export function assertGenerationMatches(
 export function assertUser({
   callers,
   credentials,
-}: CallContext): Promise<Person> {
+}: CallContext<ScheduleServices>): Promise<Person> {
   return callers.assertPerson(credentials, USER_REQUIRED_MESSAGE);
 }
 
@@ -98,7 +106,7 @@ export interface SchedulePermissions {
 async function authorizeSchedules({
   namespacePermissions,
   credentials,
-}: CallContext): Promise<SchedulePermissions> {
+}: CallContext<ScheduleServices>): Promise<SchedulePermissions> {
   const allowed = await namespacePermissions.authorize(
     credentials,
     {
@@ -115,7 +123,7 @@ export type ScheduleOperation = 'change' | 'delete' | 'run' | 'launch';
 
 /** Throws unless the caller may do all of these. */
 export async function assertScheduleAllowed(
-  context: CallContext,
+  context: CallContext<ScheduleServices>,
   { store, schedule }: StoredSchedule,
   operations: readonly ScheduleOperation[],
 ): Promise<void> {

@@ -1,7 +1,7 @@
 import { findLaunchRefusal } from '../../core/api/callers/assertLauncher';
 import { listLaunchers } from '../../core/domain/pipeline/connected/launchers';
 import type { NamespaceScope } from '../../core/api/permissions/roles/Roles';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ScheduleServices } from './services';
 
 /** Why a schedule can't launch in its requester's name. */
 export interface RequesterProblem {
@@ -15,7 +15,7 @@ export interface RequesterProblem {
  * the catalog is unavailable.
  */
 export async function checkRequester(
-  { members, roles }: Pick<CoreServices, 'members' | 'roles'>,
+  { members, roles }: Pick<ScheduleServices, 'members' | 'roles'>,
   userEntityRef: string,
   scope: Required<NamespaceScope>,
   options: { fresh: boolean },

@@ -19,7 +19,10 @@ import {
   computeLaunchId,
   generateWorkloadName,
 } from '../../core/api/launch/buildLaunchSpec';
-import type { Person } from '../../core/api/callers/CallerResolver';
+import type {
+  CallContext,
+  Person,
+} from '../../core/api/callers/CallerResolver';
 import {
   prepareLaunch,
   type PreparedLaunch,
@@ -37,7 +40,7 @@ import {
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
 import { retryOnConflict } from '../../core/runtime/retryOnConflict';
-import type { CallContext } from '../../core/wiring/createCoreServices';
+import type { ScheduleServices } from './services';
 import { addAuthor, listAuthoredValues } from './authors';
 import { checkRequester } from './checkRequester';
 import {
@@ -83,7 +86,7 @@ function toDefaultsAnnotation({
  * schedule.
  */
 export async function createSchedule(
-  context: CallContext,
+  context: CallContext<ScheduleServices>,
   { launch, timing }: ScheduleRequest,
   key: string = randomUUID(),
 ): Promise<StoredSchedule> {
@@ -142,7 +145,7 @@ export async function createSchedule(
 
 /** An earlier try may have created the schedule and lost the response. The seal proves the person. */
 function hasCreated(
-  context: CallContext,
+  context: CallContext<ScheduleServices>,
   store: ClusterStore,
   existing: AgentWorkloadSchedule,
   request: {
@@ -181,7 +184,7 @@ function hasCreated(
  * its authors. A caller who may not launch can still suspend it.
  */
 export async function updateSchedule(
-  context: CallContext,
+  context: CallContext<ScheduleServices>,
   ref: WorkloadRef,
   { generation, timing, launch }: ScheduleChange,
 ): Promise<StoredSchedule> {
@@ -235,7 +238,7 @@ export async function updateSchedule(
 
 /** A token can have a user or a group that the catalog lacks. Such a schedule would never launch. */
 async function assertMayBeRequester(
-  context: CallContext,
+  context: CallContext<ScheduleServices>,
   by: string,
   { store, schedule }: { store: ClusterStore; schedule: SealedSchedule },
 ): Promise<void> {
@@ -255,7 +258,7 @@ async function assertMayBeRequester(
 }
 
 export async function deleteSchedule(
-  context: CallContext,
+  context: CallContext<ScheduleServices>,
   ref: WorkloadRef,
   uid: string,
 ): Promise<RequestResult> {
@@ -282,7 +285,7 @@ interface WorkloadChange {
  * Rejects a workload that could not be launched now. Preserves fields that a schedule can have but a launch cannot.
  */
 async function prepareWorkloadChange(
-  context: CallContext,
+  context: CallContext<ScheduleServices>,
   schedule: AgentWorkloadSchedule,
   ref: WorkloadRef,
   launch: LaunchRequest,
@@ -327,7 +330,7 @@ async function prepareWorkloadChange(
 
 /** A value stays with its pipeline, because another one might show it to a caller who may not see it. */
 function withHiddenValues(
-  { clusters }: CallContext,
+  { clusters }: CallContext<ScheduleServices>,
   schedule: AgentWorkloadSchedule,
   launch: LaunchRequest,
 ): LaunchRequest {
@@ -350,7 +353,7 @@ function withHiddenValues(
 }
 
 function assertMaySchedule(
-  { namespacePermissions, credentials }: CallContext,
+  { namespacePermissions, credentials }: CallContext<ScheduleServices>,
   { cluster, namespace, pipeline }: LaunchRequest,
 ): Promise<void> {
   return namespacePermissions.assertAllowed(

@@ -10,7 +10,7 @@ import {
 } from '../../core/api/rest/requestParams';
 import type { CallOptions } from '../../core/api/callers/CallerResolver';
 import { describeLaunched } from '../../core/api/views/describeLaunched';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ScheduleServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { listSchedules, describeSchedule, getSchedule } from './queries';
 import { createSchedule, updateSchedule, deleteSchedule } from './commands';
@@ -18,7 +18,7 @@ import { runSchedule } from './runSchedule';
 
 /** Launches workloads at set times. */
 export function initSchedules(
-  services: CoreServices,
+  services: ScheduleServices,
   extensions: ExtensionRegistry,
 ): void {
   extensions.addRoutes((router, helpers) =>
@@ -40,7 +40,7 @@ export function initSchedules(
 const PATH = '/schedules/:cluster/:namespace/:name';
 
 function addScheduleRoutes(
-  services: CoreServices,
+  services: ScheduleServices,
   router: Router,
   { mutate, read }: RouteHelpers,
 ): void {

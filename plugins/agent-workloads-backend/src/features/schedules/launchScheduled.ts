@@ -21,7 +21,7 @@ import { sealScheduledBy } from '../../core/domain/workload/seals/scheduledBy';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { ScheduleServices } from './services';
 import { listAuthoredValues } from './authors';
 import { checkRequester } from './checkRequester';
 import {
@@ -35,7 +35,7 @@ import {
 } from './resolveScheduledSpec';
 
 /** The services, and the cluster of the schedules. */
-export type ScheduleDependencies = CoreServices & { store: ClusterStore };
+export type ScheduleDependencies = ScheduleServices & { store: ClusterStore };
 
 /** The schedule condition that says whether the latest scheduled time launched a workload, and if not, why. */
 export const LAUNCHED_CONDITION = 'Launched';

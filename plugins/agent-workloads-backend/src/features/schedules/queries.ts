@@ -24,7 +24,8 @@ import { paginateRows } from '../../core/api/read/paginateRows';
 import { getScheduledTime } from '../../core/domain/workload/launch/scheduledNames';
 import { getClusterOrThrow, type Clusters } from '../../core/kube/Clusters';
 import { requireNamespace } from '../../core/kube/namespaces/requireNamespace';
-import type { CallContext } from '../../core/wiring/createCoreServices';
+import type { CallContext } from '../../core/api/callers/CallerResolver';
+import type { ScheduleServices } from './services';
 import {
   toScheduleDetail,
   toScheduleSummary,
@@ -50,7 +51,7 @@ interface ScheduleViewer extends Omit<ScheduleContext, 'lastArchivedRuns'> {
 // Reads schedules for a caller. Returns only what the caller may read; this includes counts.
 
 export async function listSchedules(
-  context: CallContext,
+  context: CallContext<ScheduleServices>,
   query: ListSchedulesQuery,
 ): Promise<SchedulePage> {
   const viewer = await resolveViewer(context);
@@ -75,7 +76,7 @@ export async function listSchedules(
 }
 
 export async function getSchedule(
-  context: CallContext,
+  context: CallContext<ScheduleServices>,
   ref: WorkloadRef,
 ): Promise<ScheduleView> {
   const viewer = await resolveViewer(context);
@@ -88,7 +89,10 @@ export async function getSchedule(
 
 /** Throws unless the schedule exists, and the caller may read it. */
 export async function readSchedule(
-  { clusters, sealer }: CallContext,
+  {
+    clusters,
+    sealer,
+  }: CallContext<Pick<ScheduleServices, 'clusters' | 'sealer'>>,
   ref: WorkloadRef,
   readable: AllowedWorkloads,
 ): Promise<LiveSchedule> {
@@ -110,7 +114,7 @@ export async function readSchedule(
 
 /** Describes a schedule right after a write, when the caches may not have it yet. */
 export async function describeSchedule(
-  context: CallContext,
+  context: CallContext<ScheduleServices>,
   { store, schedule, warnings = [] }: StoredSchedule,
 ): Promise<ScheduleView> {
   const { sealer } = context;
@@ -126,7 +130,7 @@ export async function describeSchedule(
 }
 
 async function withArchivedRuns(
-  { history }: CallContext,
+  { history }: CallContext<ScheduleServices>,
   viewer: ScheduleViewer,
   schedules: readonly LiveSchedule[],
 ): Promise<ScheduleContext> {
@@ -138,7 +142,10 @@ async function withArchivedRuns(
   return { ...viewer, lastArchivedRuns };
 }
 
-function listAll({ clusters, sealer }: CallContext): LiveSchedule[] {
+function listAll({
+  clusters,
+  sealer,
+}: CallContext<ScheduleServices>): LiveSchedule[] {
   return [...clusters.values()].flatMap(store =>
     store.schedules.cache
       .list()
@@ -147,7 +154,9 @@ function listAll({ clusters, sealer }: CallContext): LiveSchedule[] {
 }
 
 /** Finds out what the caller may see and do. */
-async function resolveViewer(context: CallContext): Promise<ScheduleViewer> {
+async function resolveViewer(
+  context: CallContext<ScheduleServices>,
+): Promise<ScheduleViewer> {
   const { credentials, callers, namespacePermissions } = context;
   const { liveWorkloads, clock } = context;
   const [{ person, readable, values }, { visible, ...permissions }] =

@@ -19,7 +19,8 @@ import {
 } from '../../core/domain/workload/launch/scheduledNames';
 import { listByLabel } from '../../core/kube/listByLabel';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
-import type { CallContext } from '../../core/wiring/createCoreServices';
+import type { CallContext } from '../../core/api/callers/CallerResolver';
+import type { ScheduleServices } from './services';
 import { createScheduledWorkload } from './launchScheduled';
 import {
   assertGenerationMatches,
@@ -35,7 +36,7 @@ import {
  * minute, so a second call in that minute gets the same run, or a conflict if it has ended.
  */
 export async function runSchedule(
-  context: CallContext,
+  context: CallContext<ScheduleServices>,
   ref: WorkloadRef,
   { generation }: Pick<ScheduleChange, 'generation'>,
   key: string = randomUUID(),

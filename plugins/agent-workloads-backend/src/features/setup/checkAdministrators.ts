@@ -6,7 +6,7 @@ import {
   isService,
 } from '../../core/domain/pipeline/connected/launchers';
 import { getErrorMessage } from '../../core/domain/text';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { SetupServices } from './services';
 import { listFullRefs } from './checkLaunchers';
 
 const KEY = 'agentWorkloads.administrators';
@@ -17,7 +17,7 @@ export async function checkAdministrators({
   config: { administrators },
   clusterClients,
   members,
-}: Pick<CoreServices, 'config' | 'clusterClients' | 'members'>): Promise<
+}: Pick<SetupServices, 'config' | 'clusterClients' | 'members'>): Promise<
   SetupLine[]
 > {
   const services = administrators.filter(isService);

@@ -8,7 +8,7 @@ import type { Connection } from '../../core/domain/pipeline/connected/Connection
 import { getErrorMessage } from '../../core/domain/text';
 import type { ApiServerFetch } from '../../core/kube/ApiServerFetch';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { SetupServices } from './services';
 import { skippedCheck } from '../provisioning';
 import { checkConnectionPeople } from './checkConnectionPeople';
 import { checkLaunchers } from './checkLaunchers';
@@ -33,7 +33,7 @@ interface CheckedCluster {
 }
 
 type Context = CheckedCluster & {
-  services: CoreServices;
+  services: SetupServices;
   connection: Connection;
 };
 
@@ -52,7 +52,7 @@ const warning = (what: string, reason: string): SetupLine => ({
 
 /** One line for each namespace that has an entry of its own, and what needs attention there. */
 export async function checkConnectedNamespaces(
-  services: CoreServices,
+  services: SetupServices,
   cluster: CheckedCluster,
 ): Promise<SetupLine[]> {
   const pending = [...cluster.store.connections.values()].filter(

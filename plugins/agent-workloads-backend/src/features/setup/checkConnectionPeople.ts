@@ -6,7 +6,7 @@ import { checkOwnersAndApprovers } from '../../core/api/inventory/checkOwnersAnd
 import { computeConnectionTerms } from '../../core/api/inventory/toConnectedPipelineView';
 import type { Connection } from '../../core/domain/pipeline/connected/Connection';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { SetupServices } from './services';
 
 const CONFIG_KEY = 'agentWorkloads.connectedNamespaces';
 const OUTSIDE = 'Approvers of runs that start outside Backstage';
@@ -17,7 +17,7 @@ export async function checkConnectionPeople({
   store,
   connection,
 }: {
-  services: Pick<CoreServices, 'members' | 'settings'>;
+  services: Pick<SetupServices, 'members' | 'settings'>;
   store: ClusterStore;
   connection: Connection;
 }): Promise<SetupLine[]> {

@@ -8,14 +8,14 @@ import {
 } from '../../core/domain/pipeline/connected/launchers';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { listConnectedTemplates } from '../../core/kube/templates';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { SetupServices } from './services';
 
 const ADVICE =
   'Correct the catalog, or launchers in agentWorkloads.connectedNamespaces';
 
 /** Names the launchers that the catalog doesn't know, and the templates whose overlapping entries leave no launcher. */
 export async function checkLaunchers(context: {
-  services: { members: Pick<CoreServices['members'], 'expandToUsers'> };
+  services: { members: Pick<SetupServices['members'], 'expandToUsers'> };
   store: ClusterStore;
   connection: Connection;
 }): Promise<SetupLine[]> {

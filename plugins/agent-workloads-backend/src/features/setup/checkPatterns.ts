@@ -8,7 +8,7 @@ import { getErrorMessage } from '../../core/domain/text';
 import type { ApiServerFetch } from '../../core/kube/ApiServerFetch';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { PatternStatus } from '../../core/kube/patterns/PatternStatus';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { SetupServices } from './services';
 import { skippedCheck } from '../provisioning';
 import {
   checkApprovalSettings,
@@ -30,7 +30,7 @@ import { describeFailedWatch } from './checkWatches';
 const MAX_NAMESPACES = 20;
 
 interface Context {
-  services: CoreServices;
+  services: SetupServices;
   store: ClusterStore;
   apiFetch: ApiServerFetch;
   /** The backend's Kubernetes user. */

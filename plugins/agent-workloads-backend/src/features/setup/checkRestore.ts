@@ -1,13 +1,13 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { DAY_MS } from '../../core/domain/time';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { SetupServices } from './services';
 
 const SHOWN_MS = 7 * DAY_MS;
 
 /** For a week after the backend has found another database, says what is missing. */
 export async function checkRestore(
-  { execution, clock }: CoreServices,
+  { execution, clock }: SetupServices,
   { clusterUid }: ClusterStore,
 ): Promise<SetupLine[]> {
   const restore = await execution.restores.readLastRestore(clusterUid);

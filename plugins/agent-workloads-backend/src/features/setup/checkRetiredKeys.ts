@@ -13,7 +13,7 @@ import { toStopTarget } from '../../core/domain/workload/storedStops';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { listOwnedWorkflows } from '../../core/reconciler/findRun';
 import { toQueueKey } from '../../core/reconciler/queueKeys';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { SetupServices } from './services';
 import { skippedCheck } from '../provisioning';
 
 const CHECK_TITLE =
@@ -22,7 +22,7 @@ const MAX_NAMED = 10;
 
 /** Names what would stop working in a cluster without the retired keys. */
 export async function checkRetiredKeys(
-  services: CoreServices,
+  services: SetupServices,
   store: ClusterStore,
 ): Promise<SetupLine[]> {
   if (services.config.retiredIntegrityKeys.length === 0) return [];
@@ -48,7 +48,7 @@ export async function checkRetiredKeys(
 
 /** Throws if anything can't be read, because that may need a key too. */
 async function listDependents(
-  { sealer, stops }: CoreServices,
+  { sealer, stops }: SetupServices,
   store: ClusterStore,
 ): Promise<string[]> {
   const { workloads, workflows, schedules, clusterUid } = store;

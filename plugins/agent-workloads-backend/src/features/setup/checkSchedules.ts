@@ -2,13 +2,13 @@ import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workload
 import { getErrorMessage } from '../../core/domain/text';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { toQueueKey } from '../../core/reconciler/queueKeys';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { SetupServices } from './services';
 import { skippedCheck } from '../provisioning';
 import { checkRequester, getLaunchScope, toLiveSchedule } from '../schedules';
 
 /** Names the schedules that launch only because they were saved before launching needed a role. */
 export async function checkSchedules(
-  services: CoreServices,
+  services: SetupServices,
   store: ClusterStore,
 ): Promise<SetupLine[]> {
   const lines = store.schedules.cache.list().map(async schedule => {

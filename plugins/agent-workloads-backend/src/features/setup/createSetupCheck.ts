@@ -14,7 +14,7 @@ import type { ClusterObjects } from '../../core/kube/ClusterObjects';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { KINDS } from '../../core/kube/kinds';
 import { RegoPolicyEvaluator } from '../../core/policy/RegoPolicyEvaluator';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { SetupServices } from './services';
 import type { Cluster } from '../../core/wiring/edges';
 import {
   checkEnvironment,
@@ -74,7 +74,7 @@ const S3_TIMEOUT_MS = 5_000;
 
 /** Callers who do not see all namespaces of a cluster learn only whether it works. */
 export function createSetupCheck(
-  services: CoreServices,
+  services: SetupServices,
 ): (
   visible: AllowedNamespaces,
   person?: Person,
@@ -155,7 +155,7 @@ function hasConnections({ connections, patterns }: ClusterStore): boolean {
 }
 
 async function checkBackend(
-  services: CoreServices,
+  services: SetupServices,
   usage: Usage,
 ): Promise<SetupLine[]> {
   const { config, discovery } = services;
@@ -175,7 +175,7 @@ async function checkBackend(
 }
 
 async function checkGates(
-  services: CoreServices,
+  services: SetupServices,
   { onlyConnected }: Usage,
 ): Promise<SetupLine[]> {
   const { policyHealth, members, settings } = services;
@@ -221,7 +221,7 @@ async function checkGates(
 }
 
 async function checkConnection(
-  services: CoreServices,
+  services: SetupServices,
   cluster: Cluster,
 ): Promise<SetupLine[]> {
   const { store, apiFetch } = cluster;
@@ -279,7 +279,7 @@ async function checkConnection(
 
 /** One line for each environment, or what is wrong there. */
 async function checkEnvironments(
-  services: CoreServices,
+  services: SetupServices,
   cluster: Cluster,
 ): Promise<SetupLine[]> {
   const { store, provisioner: account } = cluster;
@@ -401,7 +401,7 @@ async function checkEnvironments(
 
 /** If the backend can't read an environment's files, nobody can approve its gates. */
 async function checkArtifactStore(
-  services: CoreServices,
+  services: SetupServices,
   { store, provisioner }: Cluster,
   namespace: string,
 ): Promise<SetupLine> {

@@ -1,12 +1,12 @@
 import { readFileSync } from 'node:fs';
 import { resolvePackagePath } from '@backstage/backend-plugin-api';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { SetupServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { createSetupCheck } from './createSetupCheck';
 
 /** Reports what does not work, and how to fix it. */
 export function initSetup(
-  services: CoreServices,
+  services: SetupServices,
   extensions: ExtensionRegistry,
 ): void {
   const checkSetup = createSetupCheck(services);

@@ -1,6 +1,6 @@
 import { ENVIRONMENT_CONFIGMAP } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import type { CoreServices } from '../../core/wiring/createCoreServices';
+import type { SetupServices } from './services';
 
 /** What an installation is used for. Setup asks only for what that needs. */
 export interface Usage {
@@ -11,7 +11,7 @@ export interface Usage {
   hasRequests: boolean;
 }
 
-export function readUsage({ clusters, approvalsConfig }: CoreServices): Usage {
+export function readUsage({ clusters, approvalsConfig }: SetupServices): Usage {
   const stores = [...clusters.values()];
   const entries = stores.flatMap(({ connections, patterns }) => [
     ...connections.values(),

@@ -37,10 +37,8 @@ import {
 import type { ArtifactReadCache } from './ArtifactReadCache';
 import { withBoundDigests } from './withBoundDigests';
 import { assertDigest, VerifyingStream } from './VerifyingStream';
-import type {
-  CallContext,
-  CoreServices,
-} from '../../wiring/createCoreServices';
+import type { CallContext } from '../callers/CallerResolver';
+import type { ArtifactServices } from './services';
 import {
   describeUnreadArtifact,
   NOT_IN_BUCKET,
@@ -98,7 +96,7 @@ export interface ReadOptions {
   signal: AbortSignal;
 }
 
-export type ReadContext = CoreServices & ReadOptions;
+export type ReadContext<Services> = Services & ReadOptions;
 
 /** Throws a NotAllowedError if the caller may not read the artifacts of a workload. */
 export function assertCanReadArtifacts(
@@ -109,7 +107,7 @@ export function assertCanReadArtifacts(
 }
 
 export async function listArtifacts(
-  context: ReadContext,
+  context: ReadContext<ArtifactServices>,
   ref: AttemptRef,
   query?: ArtifactQuery,
 ): Promise<ArtifactView[]> {
@@ -119,7 +117,7 @@ export async function listArtifacts(
 
 /** Like `listArtifacts`, for an attempt that the request has already loaded with `getReadableAttempt`. */
 export async function listAttemptArtifacts(
-  context: ReadContext,
+  context: ReadContext<ArtifactServices>,
   attempt: AttemptSnapshot,
   query?: ArtifactQuery,
 ): Promise<ArtifactView[]> {
@@ -128,7 +126,7 @@ export async function listAttemptArtifacts(
 }
 
 async function describeArtifacts(
-  context: ReadContext,
+  context: ReadContext<ArtifactServices>,
   attempt: AttemptSnapshot,
   { unpack = true, ...only }: ArtifactQuery = {},
 ): Promise<ArtifactView[]> {
@@ -193,7 +191,7 @@ async function describeArtifacts(
 
 /** Rejects with NotFoundError if the step has no such file. */
 export async function openArtifact(
-  context: ReadContext,
+  context: ReadContext<ArtifactServices>,
   ref: FileRef,
   { range: rangeHeader, masked }: { range?: string; masked?: boolean },
 ): Promise<OpenFile> {
@@ -219,7 +217,7 @@ export async function openArtifact(
 }
 
 async function openExactFile(
-  context: ReadContext,
+  context: ReadContext<ArtifactServices>,
   attempt: AttemptSnapshot,
   ref: FileRef,
   rangeHeader: string | undefined,
@@ -275,7 +273,7 @@ function describeMissingFile({ artifact, file }: FileRef): string {
 
 /** The files of one step, or of all. `cut` has the IDs of the steps that stored more. */
 async function listStoredFiles(
-  context: ReadContext,
+  context: ReadContext<ArtifactServices>,
   store: ArtifactStore,
   attempt: AttemptSnapshot,
   onlyNodeId: string | undefined,
@@ -315,7 +313,7 @@ async function listStoredFiles(
 
 /** The files that an attempt's steps stored for the backend. */
 export async function readRunFiles(
-  context: ReadContext,
+  context: ReadContext<ArtifactServices>,
   ref: AttemptRef,
 ): Promise<{ snapshot: AttemptSnapshot; files: RunFiles }> {
   const attempt = await getReadableAttempt(context, ref);
@@ -327,7 +325,10 @@ export async function readRunFiles(
 
 /** Like `readRunFiles`, for an attempt that the request has already loaded. */
 export function getRunFiles(
-  context: Omit<ReadContext, 'credentials'>,
+  context: Omit<
+    ReadContext<Pick<ArtifactServices, 'execution' | 'getArtifactStore'>>,
+    'credentials'
+  >,
   attempt: AttemptSnapshot,
   cache?: ArtifactReadCache,
 ): RunFiles {
@@ -358,7 +359,7 @@ export function getRunFiles(
 
 /** An attempt whose files the caller may read. */
 export async function getReadableAttempt(
-  context: CallContext,
+  context: CallContext<ArtifactServices>,
   ref: AttemptRef,
 ): Promise<AttemptSnapshot> {
   const { readable, permitted } = await context.permissions.authorize(
@@ -410,7 +411,7 @@ function toBody(bytes: Buffer, range: Range | undefined): Readable {
 }
 
 function getStore(
-  context: ReadContext,
+  context: ReadContext<ArtifactServices>,
   attempt: AttemptSnapshot,
 ): ArtifactStore {
   const { store } = getRunFiles(context, attempt);

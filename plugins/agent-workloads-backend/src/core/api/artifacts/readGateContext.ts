@@ -28,6 +28,7 @@ import {
   showPassedGateInputs,
   type GateContext,
 } from './showGateValues';
+import type { ArtifactServices } from './services';
 
 const TIMEOUT_MS = 30_000;
 const NOT_COVERED =
@@ -37,7 +38,7 @@ class EvidenceChangedError extends Error {}
 
 /** What a gate asks about, for a caller who may read artifacts. Undefined if it has a proposal. */
 export async function readGateContext(
-  context: ReadContext,
+  context: ReadContext<ArtifactServices>,
   attempt: AttemptSnapshot,
   gate: WorkloadGate,
   { skipFiles }: { skipFiles?: boolean } = {},
@@ -123,7 +124,7 @@ export async function readGateContext(
 
 /** Shows only the content that the gate's digest covers. */
 async function readFiles(
-  context: ReadContext,
+  context: ReadContext<ArtifactServices>,
   attempt: AttemptSnapshot,
   {
     gate,

@@ -22,6 +22,9 @@ export interface CallOptions {
   credentials: BackstageCredentials;
 }
 
+/** Some services, and who is calling. */
+export type CallContext<Services> = Services & CallOptions;
+
 export type { Person };
 
 /** The permissions that are needed to view gates. */

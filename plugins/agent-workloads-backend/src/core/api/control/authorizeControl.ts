@@ -3,7 +3,11 @@ import { agentWorkloadReadPermission } from '@agent-workloads/backstage-plugin-a
 import type { AttemptRequestOutcome } from '../../domain/workload/runAgain';
 import { requireNamespace } from '../../kube/namespaces/requireNamespace';
 import type { WorkloadRef } from '../permissions/resource';
-import { assertPerson, type CallerWith } from '../callers/CallerResolver';
+import {
+  type CallContext,
+  assertPerson,
+  type CallerWith,
+} from '../callers/CallerResolver';
 import type { LiveWorkload } from '../read/LiveWorkloads';
 import {
   CONTROL_PERMISSIONS,
@@ -13,10 +17,7 @@ import {
 } from './buildRunControls';
 import { toArchivedResource } from '../read/WorkloadSnapshot';
 import type { AttemptRecord } from '../../storage/history/History';
-import type {
-  CallContext,
-  CoreServices,
-} from '../../wiring/createCoreServices';
+import type { ControlServices } from './services';
 
 type ControlOperation = keyof typeof CONTROL_PERMISSIONS;
 
@@ -30,7 +31,7 @@ export interface ControlCaller extends CallerWith<
 
 /** Resolves the user and their permissions. */
 export async function resolveCaller(
-  context: CallContext,
+  context: CallContext<ControlServices>,
   action: ControlOperation,
 ): Promise<ControlCaller> {
   const caller = await context.callers.resolve(
@@ -49,7 +50,7 @@ export async function resolveCaller(
 }
 
 export async function readAuthorized(
-  services: CoreServices,
+  services: ControlServices,
   ref: WorkloadRef,
   caller: ControlCaller,
 ): Promise<LiveWorkload> {
@@ -62,7 +63,7 @@ export async function readAuthorized(
 
 /** Returns the ended run if `error` says that the cluster doesn't have it, and the caller may read it in the archive. */
 export async function readArchivedOrRethrow(
-  { history, liveWorkloads }: CoreServices,
+  { history, liveWorkloads }: ControlServices,
   ref: WorkloadRef,
   { readable }: ControlCaller,
   error: unknown,

@@ -18,12 +18,13 @@ import type { LiveWorkload } from '../read/LiveWorkloads';
 import { describeParameterChange, computeNextValues } from '../read/nextValues';
 import { assertAdmitted } from '../../admission/admission';
 import { toStopTarget } from '../../domain/workload/storedStops';
-import type { CallContext } from '../../wiring/createCoreServices';
+import type { CallContext } from '../callers/CallerResolver';
+import type { ControlServices } from './services';
 import { getOriginalAttempt } from '../../domain/run/attempts';
 
 /** Checks the spec of the next attempt, and seals the request for it. */
 export async function buildRunRequest(
-  context: CallContext,
+  context: CallContext<ControlServices>,
   live: LiveWorkload,
   request: RunAgainRequest,
   { by, attempt }: { by: string; attempt: number },

@@ -5,10 +5,8 @@ import {
 import type { WorkloadRef } from '../permissions/resource';
 import type { LiveWorkload } from '../read/LiveWorkloads';
 import { toArchivedResource } from '../read/WorkloadSnapshot';
-import type {
-  CallContext,
-  CoreServices,
-} from '../../wiring/createCoreServices';
+import type { CallContext } from '../callers/CallerResolver';
+import type { ControlServices } from './services';
 import {
   resolveCaller,
   readAuthorized,
@@ -17,7 +15,7 @@ import {
 import { unchangedResult } from './updateStatus';
 
 export async function deleteWorkload(
-  context: CallContext,
+  context: CallContext<ControlServices>,
   ref: WorkloadRef,
   uid: string,
 ): Promise<RequestResult> {
@@ -60,7 +58,11 @@ export async function deleteWorkload(
 
 /** From now on, these requests answer as if somebody had deleted their workloads. */
 export async function revokeApprovals(
-  { clock, execution, revocations }: CoreServices,
+  {
+    clock,
+    execution,
+    revocations,
+  }: Pick<ControlServices, 'clock' | 'execution' | 'revocations'>,
   workloads: ReadonlyArray<Record<'cluster' | 'name' | 'uid', string>>,
   by: string,
 ): Promise<void> {

@@ -13,7 +13,7 @@ import {
   type Repair,
 } from '../../domain/workload/repairs/Repair';
 import type { ClusterStore } from '../../kube/ClusterStore';
-import type { CoreServices } from '../../wiring/createCoreServices';
+import type { ControlServices } from './services';
 import { CONTROL_VERBS } from './buildRunControls';
 import type { CallerWith } from '../callers/CallerResolver';
 import {
@@ -32,7 +32,7 @@ const IS_ARCHIVED = 'The run is only in History';
 
 /** Adds who started an outside run from Backstage, and what the caller can do once it has ended. */
 export async function describeOutsideRun(
-  services: CoreServices,
+  services: Pick<ControlServices, 'clusters' | 'repairs'>,
   snapshot: WorkloadSnapshot,
   detail: WorkloadDetail,
   caller?: CallerWith<'runAgain'>,

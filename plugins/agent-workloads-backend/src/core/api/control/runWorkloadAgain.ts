@@ -6,7 +6,8 @@ import type {
 import { evaluateRunAgain } from '../../domain/workload/runAgain';
 import type { WorkloadRef } from '../permissions/resource';
 import type { LiveWorkload } from '../read/LiveWorkloads';
-import type { CallContext } from '../../wiring/createCoreServices';
+import type { CallContext } from '../callers/CallerResolver';
+import type { ControlServices } from './services';
 import { getOriginalAttempt } from '../../domain/run/attempts';
 import {
   type ControlCaller,
@@ -20,7 +21,7 @@ import { buildStopRequest } from './stopWorkload';
 import { buildRunRequest } from './buildRunRequest';
 
 export async function runWorkloadAgain(
-  context: CallContext,
+  context: CallContext<ControlServices>,
   ref: WorkloadRef,
   request: RunAgainRequest,
 ): Promise<RequestResult> {
@@ -60,7 +61,7 @@ export async function runWorkloadAgain(
 
 /** Returns a function that reads the workload from the cluster, if the caller may run it again. */
 export async function authorizeRunAgain(
-  context: CallContext,
+  context: CallContext<ControlServices>,
   ref: WorkloadRef,
 ): Promise<{ by: string; read(): Promise<LiveWorkload> }> {
   const caller = await resolveCaller(context, 'runAgain');
@@ -71,7 +72,7 @@ export async function authorizeRunAgain(
 }
 
 function readForNextAttempt(
-  context: CallContext,
+  context: CallContext<ControlServices>,
   ref: WorkloadRef,
   caller: ControlCaller,
 ): Promise<LiveWorkload> {

@@ -7,13 +7,10 @@ import {
 import { evaluateStopRequest } from '../../domain/workload/runAgain';
 import { getStopIntent } from '../../domain/workload/stop';
 import type { WorkloadRef } from '../permissions/resource';
-import { assertPerson } from '../callers/CallerResolver';
+import { type CallContext, assertPerson } from '../callers/CallerResolver';
 import type { LiveWorkload } from '../read/LiveWorkloads';
 import { CONTROL_PERMISSIONS } from './buildRunControls';
-import type {
-  CallContext,
-  CoreServices,
-} from '../../wiring/createCoreServices';
+import type { ControlServices } from './services';
 import {
   type ControlCaller,
   resolveCaller,
@@ -26,7 +23,7 @@ import { type StatusUpdate, updateStatus } from './updateStatus';
  * version.
  */
 export async function stopWorkload(
-  context: CallContext,
+  context: CallContext<ControlServices>,
   ref: WorkloadRef,
   request: StopRunRequest,
 ): Promise<RequestResult> {
@@ -42,7 +39,7 @@ export async function stopWorkload(
  * or have the permission to stop it. Returns who stopped it, or undefined if nobody did so in time.
  */
 export async function withdrawWorkload(
-  context: CallContext,
+  context: CallContext<ControlServices>,
   ref: WorkloadRef,
   service?: string,
 ): Promise<string | undefined> {
@@ -70,7 +67,7 @@ export async function withdrawWorkload(
 }
 
 function prepareStop(
-  services: CoreServices,
+  services: ControlServices,
   found: LiveWorkload,
   caller: Pick<ControlCaller, 'by'>,
   { attempt: expectedAttempt, strategy }: StopRunRequest,
@@ -95,7 +92,7 @@ function prepareStop(
 }
 
 export function buildStopRequest(
-  services: CoreServices,
+  services: ControlServices,
   { seals }: LiveWorkload,
   { by }: Pick<ControlCaller, 'by'>,
   stop: StopRunRequest,

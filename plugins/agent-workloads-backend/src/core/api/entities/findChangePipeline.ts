@@ -4,7 +4,8 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getTargetParameter } from '../../domain/pipeline/target';
 import { findEnvironment } from '../../kube/templates';
-import type { CallContext } from '../../wiring/createCoreServices';
+import type { CallContext } from '../callers/CallerResolver';
+import type { EntityServices } from './services';
 import {
   findPipelines,
   type FoundPipeline,
@@ -18,7 +19,7 @@ const MAX_CANDIDATES = 10;
 
 /** A pipeline with which the caller can change a component. Prefers one whose environment allows its repository. */
 export async function findChangePipeline(
-  context: CallContext,
+  context: CallContext<EntityServices>,
   entityRef: string,
   caller: PipelineCaller,
 ): Promise<EntityWorkloads['changePipeline']> {
@@ -43,7 +44,7 @@ export async function findChangePipeline(
 }
 
 async function filterAccepting(
-  { targets, credentials }: CallContext,
+  { targets, credentials }: CallContext<EntityServices>,
   entityRef: string,
   pipelines: FoundPipeline[],
 ): Promise<FoundPipeline[]> {

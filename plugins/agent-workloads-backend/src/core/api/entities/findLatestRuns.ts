@@ -1,6 +1,6 @@
 import type { ListWorkloadsQuery } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { AttemptRecord } from '../../storage/history/History';
-import type { CoreServices } from '../../wiring/createCoreServices';
+import type { EntityServices } from './services';
 import { buildArchiveQuery } from '../views/buildArchiveQuery';
 import type { CronRuns } from '../views/countCronRuns';
 import { queryLiveWorkloads } from '../views/queryLiveWorkloads';
@@ -26,7 +26,7 @@ const LIVE_QUERIES: readonly ListWorkloadsQuery[] = [
 
 /** The first `limit` runs in the scope: those that wait for the caller, then for others, then the newest. */
 export async function findLatestRuns(
-  { history, liveWorkloads }: CoreServices,
+  { history, liveWorkloads }: EntityServices,
   { queries, places, limit }: EntityScope & { limit: number },
   view: ViewContext,
 ): Promise<FoundRun[]> {

@@ -1,11 +1,11 @@
 import type { ListPipelinesQuery } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { CoreServices } from '../../wiring/createCoreServices';
+import type { EntityServices } from './services';
 import { findPipelines, type PipelineCaller } from '../inventory/findPipelines';
 import { listPipelines } from '../inventory/Pipelines';
 
 /** Whether the caller may launch a pipeline in this place. Only a pipeline that is named is also inspected for problems. */
 export function isLaunchable(
-  { clusters, settings }: Pick<CoreServices, 'clusters' | 'settings'>,
+  { clusters, settings }: Pick<EntityServices, 'clusters' | 'settings'>,
   { cluster, namespace, name }: ListPipelinesQuery,
   caller: PipelineCaller,
 ): boolean {

@@ -2,7 +2,8 @@ import type {
   EntityWorkloads,
   EntityWorkloadsQuery,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { CallContext } from '../../wiring/createCoreServices';
+import type { CallContext } from '../callers/CallerResolver';
+import type { EntityServices } from './services';
 import { findPipelines } from '../inventory/findPipelines';
 import { listRowValues } from '../views/listRowValues';
 import { buildViewContext, VALUE_PERMISSIONS } from '../views/buildViewContext';
@@ -18,7 +19,7 @@ const DEFAULT_LIMIT = 5;
 
 /** All that an entity's card needs. Every entity page of the portal asks for it, so it counts nothing in the database. */
 export async function listEntityWorkloads(
-  context: CallContext,
+  context: CallContext<EntityServices>,
   query: EntityWorkloadsQuery,
 ): Promise<EntityWorkloads> {
   const { callers, clusters, credentials } = context;

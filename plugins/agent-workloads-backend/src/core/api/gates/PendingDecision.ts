@@ -5,9 +5,10 @@ import type { WorkloadRef } from '../permissions/resource';
 import type { CallerWith, Person } from '../callers/CallerResolver';
 import type { LiveWorkload } from '../read/LiveWorkloads';
 import type { Viewer } from '../callers/viewer';
+import type { GateServices } from './services';
 
 /** Only the routes that decide and continue get the approvers' credentials. */
-export type DecidingContext = ReadContext & {
+export type DecidingContext = ReadContext<GateServices> & {
   approverCredentials: ApproverCredentials;
 };
 

@@ -14,12 +14,12 @@ import {
   type ViewerPermissions,
 } from '../callers/viewer';
 import { getCurrentApprovers } from '../../domain/gate/deadlines';
-import type { CoreServices } from '../../wiring/createCoreServices';
+import type { GateServices } from './services';
 import type { PendingDecision } from './PendingDecision';
 
 /** A gate can only be assigned to a user who may decide it. */
 export async function checkAssignee(
-  services: CoreServices,
+  services: GateServices,
   { gate, viewer: { authors } }: PendingDecision,
   assignee: string,
 ): Promise<void> {

@@ -3,7 +3,7 @@ import type { IndexedAction } from '../../domain/actions/actionRecords';
 import { findRunnableGate } from '../../execution/checkActionStart';
 import { ignoreNotFound } from '../../runtime/ignoreNotFound';
 import type { GateLocation } from '../../storage/ActionStore';
-import type { CoreServices } from '../../wiring/createCoreServices';
+import type { GateServices } from './services';
 import { getRunFiles } from '../artifacts/readArtifacts';
 
 /**
@@ -11,7 +11,7 @@ import { getRunFiles } from '../artifacts/readArtifacts';
  * actions run or wait for Continue.
  */
 export async function assertEvidenceUnchanged(
-  services: CoreServices,
+  services: GateServices,
   location: GateLocation,
   early: IndexedAction | undefined,
 ): Promise<void> {

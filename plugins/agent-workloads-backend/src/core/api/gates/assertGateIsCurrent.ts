@@ -16,6 +16,7 @@ import { assertMembershipKnown, type Person } from '../callers/CallerResolver';
 import type { LiveWorkload } from '../read/LiveWorkloads';
 import { getViewerPermissions, type Viewer } from '../callers/viewer';
 import { createTemplateLookup } from '../../kube/templates';
+import type { GateServices } from './services';
 
 interface ConnectedDecision {
   workload: LiveWorkload;
@@ -32,7 +33,7 @@ const REVIEW_AGAIN = 'Load the gate again in a moment, and review the change';
  * approval, but a rejection stands, so only this check keeps a removed group from rejecting.
  */
 export async function assertGateIsCurrent(
-  context: ReadContext,
+  context: ReadContext<GateServices>,
   { workload, gate, viewer, connection, now }: ConnectedDecision,
   { decision }: DecisionRequest,
 ): Promise<void> {

@@ -10,6 +10,7 @@ import type { WorkloadResource } from '../permissions/resource';
 import { findAuthors } from '../callers/findAuthors';
 import type { GateSnapshot } from '../read/WorkloadSnapshot';
 import {
+  type CallContext,
   assertInteractive,
   assertMembershipKnown,
   assertPerson,
@@ -21,10 +22,10 @@ import { findRunnableGate } from '../../execution/checkActionStart';
 import { toGateKey } from '../../storage/ActionStore';
 import { assertAdmitted } from '../../admission/admission';
 import { toStopTarget } from '../../domain/workload/storedStops';
-import type { CallContext } from '../../wiring/createCoreServices';
+import type { GateServices } from './services';
 
 export async function mayContinueActions(
-  context: CallContext,
+  context: CallContext<GateServices>,
   resource: WorkloadResource,
   { trusted }: GateSnapshot,
 ): Promise<boolean> {

@@ -15,10 +15,7 @@ import {
   type GateEvaluation,
   type GateEvaluationRow,
 } from '../../policy/GateEvaluationStore';
-import type {
-  CallContext,
-  CoreServices,
-} from '../../wiring/createCoreServices';
+import type { GateServices } from './services';
 import { hasLoopItem, maskLoopItems } from '../../domain/run/masking/loopItems';
 import { redactName } from '../../domain/run/masking/redactText';
 import { isStartGate } from '../../domain/run/start/startGateId';
@@ -29,7 +26,7 @@ import { getGateMasks } from '../read/getAttemptMask';
 import { maskAnswers } from '../masking/maskGate';
 import type { AllowedWorkloads } from '../permissions/WorkloadPermissions';
 import { applyFilter } from '../../storage/history/filterSql';
-import type { CallerWith } from '../callers/CallerResolver';
+import type { CallContext, CallerWith } from '../callers/CallerResolver';
 import { loadAttempt } from '../read/loadAttempt';
 import { VALUE_PERMISSIONS } from '../views/buildViewContext';
 import { toGateResource } from './toGateResource';
@@ -67,7 +64,7 @@ interface DecidedGatesQuery {
 
 /** A page of the gates that ended, the newest first. */
 export async function listDecidedGates(
-  context: CallContext,
+  context: CallContext<GateServices>,
   { cursor, q, withRuns, cluster: clusterFilter, ...scope }: DecidedGatesQuery,
 ): Promise<{ items: DecidedGate[]; nextCursor?: string }> {
   const caller = await context.callers.resolve(
@@ -123,7 +120,7 @@ export async function listDecidedGates(
 
 /** Undefined if the caller may not read its workload. */
 function toDecidedGate(
-  services: CoreServices,
+  services: GateServices,
   { cluster, pipeline, outcome }: GateEvaluationRow & { cluster: string },
   gate: GateEvaluation,
   caller: CallerWith<'readable' | 'values' | 'logs'>,
@@ -160,7 +157,7 @@ function toDecidedGate(
 
 /** Older releases didn't mark the gates of a connected namespace. */
 function isConnectedGate(
-  { clusters }: CoreServices,
+  { clusters }: GateServices,
   cluster: string | undefined,
   { isConnected, input }: GateEvaluation,
 ): boolean {
@@ -172,7 +169,7 @@ function isConnectedGate(
 }
 
 async function maskDecidedGate(
-  context: CallContext,
+  context: CallContext<GateServices>,
   gate: DecidedGate,
   { readable }: CallerWith<'readable'>,
 ): Promise<DecidedGate> {
@@ -202,7 +199,7 @@ async function maskDecidedGate(
 
 /** How the gates of the last days ended, among the runs and environments that the caller may see. */
 export async function getGateReport(
-  context: CallContext,
+  context: CallContext<GateServices>,
   days: number,
 ): Promise<GateReport> {
   const { credentials, permissions, namespacePermissions, clock } = context;
@@ -254,7 +251,7 @@ async function listRowsAfter(
 
 /** The ended gates of the runs that the caller may read. The rows name their cluster by its UID, and filters by its name. */
 function selectReadable(
-  services: CoreServices,
+  services: GateServices,
   readable: AllowedWorkloads,
   scope: { cluster?: string; namespace?: string },
 ): Knex.QueryBuilder {
@@ -277,7 +274,7 @@ function selectReadable(
   return query;
 }
 
-function getClusterNames(services: CoreServices): Map<string, string> {
+function getClusterNames(services: GateServices): Map<string, string> {
   return new Map(
     [...services.clusters.values()].map(({ clusterUid, name }) => [
       clusterUid,

@@ -1,6 +1,6 @@
 import type { DecidedGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { hasAllWords, toSearchWords } from '../../domain/searchWords';
-import type { CoreServices } from '../../wiring/createCoreServices';
+import type { GateServices } from './services';
 import { buildArchiveSearch } from '../views/buildArchiveQuery';
 import type { Caller, CallerWith } from '../callers/CallerResolver';
 import { createSearchFilter } from '../views/createSearchFilter';
@@ -13,7 +13,7 @@ type Reader = Caller & CallerWith<'values' | 'logs'>;
 
 /** Returns a filter for these gates. It finds what the list of runs finds, but only in each gate's own attempt. */
 export async function searchDecidedGates(
-  services: CoreServices,
+  services: GateServices,
   gates: readonly DecidedGate[],
   text: string,
   caller: Reader,
@@ -40,7 +40,7 @@ export async function searchDecidedGates(
 
 /** Adds to each gate its attempt as a row of the list of runs, with the same permissions and masks. */
 export async function withDecidedRuns(
-  services: CoreServices,
+  services: GateServices,
   gates: readonly DecidedGate[],
   caller: Reader,
 ): Promise<DecidedGate[]> {
@@ -78,7 +78,7 @@ export async function withDecidedRuns(
 }
 
 function findLiveAttempt(
-  { liveWorkloads }: CoreServices,
+  { liveWorkloads }: GateServices,
   gate: DecidedGate,
 ): WorkloadSnapshot | undefined {
   const live = gate.uid ? liveWorkloads.find(gate) : undefined;

@@ -28,6 +28,7 @@ import type { AttemptSnapshot } from '../read/AttemptReader';
 import type { LiveWorkload } from '../read/LiveWorkloads';
 import { maskRunParameters } from '../views/showParameters';
 import type { FoundRun } from './findNewerRuns';
+import type { GateServices } from './services';
 
 type NewerRun = NonNullable<GateContext['newerRuns']>[number];
 
@@ -46,7 +47,7 @@ export interface OwnRun {
 
 /** Names the runs that the caller may read, with the differing values that they may see. */
 export async function describeNewerRuns(
-  context: ReadContext,
+  context: ReadContext<GateServices>,
   own: OwnRun,
   found: ReadonlyArray<Partial<FoundRun> & { record: AttemptRecord }>,
 ): Promise<NewerRun[]> {
@@ -145,7 +146,7 @@ function compareParameters(
 }
 
 async function getOwnMask(
-  context: ReadContext,
+  context: ReadContext<GateServices>,
   { live, values, waiting }: OwnRun,
 ): Promise<TextMask> {
   const last = waiting?.snapshot ?? (await readLastAttempt(context, live));
@@ -159,7 +160,7 @@ async function getOwnMask(
 
 /** An outside run can be repeated after its workload has left the cluster. */
 async function readLastAttempt(
-  { attempts, history, liveWorkloads }: ReadContext,
+  { attempts, history, liveWorkloads }: ReadContext<GateServices>,
   { resource, uid }: OwnRun['live'],
 ): Promise<AttemptSnapshot | undefined> {
   const live = liveWorkloads.find({ ...resource, uid });
@@ -170,7 +171,7 @@ async function readLastAttempt(
 
 /** When the values of another run first started. Undefined if that was with its own Workflow. */
 async function findFirstStart(
-  { history }: ReadContext,
+  { history }: ReadContext<GateServices>,
   record: AttemptRecord,
 ): Promise<string | undefined> {
   const { attempt, lineage, createdAt } = record;

@@ -11,6 +11,7 @@ import type { AttemptRecord } from '../../storage/history/History';
 import type { ReadContext } from '../artifacts/readArtifacts';
 import type { AttemptSnapshot } from '../read/AttemptReader';
 import type { LiveWorkload } from '../read/LiveWorkloads';
+import type { GateServices } from './services';
 
 /** Of the runs that passed the gate, and of those that wait. */
 const MAX_RUNS = 3;
@@ -37,7 +38,7 @@ export interface FoundRun {
 
 /** The newer runs that wait at a gate, or else that passed it. For a retry, that includes the gates that it stands for. */
 export async function findNewerRuns(
-  context: ReadContext,
+  context: ReadContext<GateServices>,
   { live, snapshot, gate, createdAt }: NewerRunSearch,
   isOpen: boolean,
 ): Promise<{ runs: FoundRun[]; isIncomplete: boolean }> {
@@ -112,7 +113,7 @@ export async function findNewerRuns(
 }
 
 async function readAttempt(
-  { gateEvaluations, history, liveWorkloads }: ReadContext,
+  { gateEvaluations, history, liveWorkloads }: ReadContext<GateServices>,
   { clusterUid, resource }: LiveWorkload,
   gate: GateOutline,
 ): Promise<AttemptRecord | undefined> {

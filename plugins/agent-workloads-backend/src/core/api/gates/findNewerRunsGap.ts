@@ -8,6 +8,7 @@ import {
 import type { ReadContext } from '../artifacts/readArtifacts';
 import type { GateContext } from '../artifacts/showGateValues';
 import type { OwnRun } from './describeNewerRuns';
+import type { GateServices } from './services';
 
 export interface SearchOutcome {
   since: string;
@@ -21,7 +22,7 @@ export interface SearchOutcome {
 
 /** Why a search for newer runs may have missed one, the gravest reason first. Finding nothing doesn't prove that nothing ran. */
 export async function findNewerRunsGap(
-  context: ReadContext,
+  context: ReadContext<GateServices>,
   live: OwnRun['live'],
   { since, isCut, isForAllRuns, isQuick }: SearchOutcome,
 ): Promise<GateContext['newerRunsGap']> {
@@ -41,7 +42,7 @@ export async function findNewerRunsGap(
 
 /** True if `showAllRuns` has covered the workload's template since this time, and the archive still has those runs. */
 async function hasRecordedAllRuns(
-  { db, clock }: ReadContext,
+  { db, clock }: ReadContext<GateServices>,
   { store, resource, spec }: OwnRun['live'],
   since: string,
 ): Promise<boolean> {

@@ -6,12 +6,15 @@ import { listActionsToRun } from '../../domain/gate/dossier';
 import { getRunFiles, type ReadContext } from '../artifacts/readArtifacts';
 import type { AttemptSnapshot } from '../read/AttemptReader';
 import { loadAttempt } from '../read/loadAttempt';
+import type { GateServices } from './services';
 
 export type Revocation = NonNullable<WorkloadDetail['revocation']>;
 
 /** Who took a request back, unless the backend had already carried it out. Rejects if that can't be checked. */
 export async function findRevocation(
-  context: ReadContext,
+  context: ReadContext<
+    Pick<GateServices, 'execution' | 'getArtifactStore' | 'revocations'>
+  >,
   attempt: AttemptSnapshot,
 ): Promise<Revocation | undefined> {
   const { resource, workloadUid, view } = attempt;
@@ -32,7 +35,7 @@ export async function findRevocation(
  * a lost revocation back when the request's answer is next read.
  */
 export async function withRevocation(
-  context: ReadContext,
+  context: ReadContext<GateServices>,
   workload: WorkloadDetail,
 ): Promise<WorkloadDetail> {
   const { cluster, namespace, name, uid, attempt, gateHistory } = workload;
@@ -47,7 +50,7 @@ export async function withRevocation(
 
 /** A deletion keeps a gate from releasing its run, so the actions of a released gate ended before any deletion. */
 export async function wasCarriedOut(
-  context: ReadContext,
+  context: ReadContext<Pick<GateServices, 'execution' | 'getArtifactStore'>>,
   attempt: AttemptSnapshot,
 ): Promise<boolean> {
   const gate = attempt.gates().at(0)?.trusted;

@@ -2,12 +2,13 @@ import type { Selection } from '@agent-workloads/backstage-plugin-agent-workload
 import { readSelection } from '../../domain/gate/selection';
 import { getGateMasks } from '../read/getAttemptMask';
 import { loadAttempt } from '../read/loadAttempt';
-import type { CallContext } from '../../wiring/createCoreServices';
+import type { CallContext } from '../callers/CallerResolver';
+import type { GateServices } from './services';
 import type { GateRef } from './PendingDecision';
 
 /** Puts back the answers that were sent as the gate shows them. Only equal answers count together, even if they are masked. */
 export async function keepMaskedAnswers(
-  context: CallContext,
+  context: CallContext<GateServices>,
   { nodeId, ...ref }: GateRef,
   selection: Selection | undefined,
 ): Promise<Selection | undefined> {

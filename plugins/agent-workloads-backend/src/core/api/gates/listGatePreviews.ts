@@ -8,6 +8,7 @@ import {
 } from '../artifacts/readArtifacts';
 import { getWorkload } from '../views/getWorkload';
 import { buildGateDossier } from './readGateDossier';
+import type { GateServices } from './services';
 
 /** One bucket that hangs must not hold up the inbox. */
 const TIMEOUT_MS = 5_000;
@@ -16,7 +17,7 @@ const MAX_LENGTH_PER_WORKLOAD = 1024 * 1024;
 
 /** The waiting gates of workloads that are named as `cluster/namespace/name`, in the same order. Each can fail alone. */
 export async function listGatePreviews(
-  context: ReadContext,
+  context: ReadContext<GateServices>,
   workloads: readonly string[],
 ): Promise<{ items: GatePreview[] }> {
   const end = new AbortController();
@@ -37,7 +38,7 @@ export async function listGatePreviews(
 }
 
 async function readPreview(
-  context: ReadContext,
+  context: ReadContext<GateServices>,
   workload: string,
 ): Promise<GatePreview> {
   const [cluster = '', namespace = '', name = ''] = workload.split('/');

@@ -16,6 +16,7 @@ import type { AttemptSnapshot } from '../read/AttemptReader';
 import { describeNewerRuns, type OwnRun } from './describeNewerRuns';
 import { findNewerRuns, type FoundRun } from './findNewerRuns';
 import { findNewerRunsGap } from './findNewerRunsGap';
+import type { GateServices } from './services';
 
 /** Several of the latest attempts may belong to one run, or never have started a step. */
 const MAX_ATTEMPTS = 20;
@@ -27,7 +28,7 @@ type NewerRuns = Pick<
 
 /** The newer runs that passed a waiting gate, or wait at it too. A start gate adds the template's other newer runs. */
 export async function listNewerRuns(
-  context: ReadContext,
+  context: ReadContext<GateServices>,
   snapshot: AttemptSnapshot,
   gate: WorkloadGate,
   { isQuick = false } = {},
@@ -78,7 +79,7 @@ export async function listNewerRuns(
 
 /** The newer runs of the template, for the attempt that Retry or Run again would start. */
 export async function previewNewerRuns(
-  context: ReadContext,
+  context: ReadContext<GateServices>,
   live: OwnRun['live'],
   { lineage: { since }, ...values }: AttemptValues & { lineage: Lineage },
 ): Promise<NewerRuns> {
@@ -88,7 +89,7 @@ export async function previewNewerRuns(
 }
 
 async function showNewerRuns(
-  context: ReadContext,
+  context: ReadContext<GateServices>,
   own: OwnRun,
   atGate: { runs: FoundRun[]; isCut: boolean; isQuick?: boolean },
 ): Promise<NewerRuns> {
@@ -114,7 +115,7 @@ async function showNewerRuns(
 
 /** The template's latest runs since `own` first started, whoever started them, apart from those found at its gate. */
 async function findStartedRuns(
-  { history }: ReadContext,
+  { history }: ReadContext<GateServices>,
   { live, values, since }: OwnRun,
   atGate: readonly FoundRun[],
 ): Promise<{ runs: AttemptRecord[]; isCut: boolean }> {

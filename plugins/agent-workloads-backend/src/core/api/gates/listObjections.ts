@@ -7,10 +7,8 @@ import type { Dossier } from '../../domain/gate/dossier';
 import { computeObjectionKey } from '../../domain/gate/objections';
 import { ignoreNotFound } from '../../runtime/ignoreNotFound';
 import { loadAttempt } from '../read/loadAttempt';
-import type {
-  CallContext,
-  CoreServices,
-} from '../../wiring/createCoreServices';
+import type { CallContext } from '../callers/CallerResolver';
+import type { GateServices } from './services';
 
 interface PipelineRef {
   cluster: string;
@@ -23,7 +21,7 @@ const MAX_RUNS = 20;
 
 /** Earlier objections to the gate's actions, in their order. Who objected, and why, is only for callers who may read that run. */
 export async function listObjections(
-  context: CallContext,
+  context: CallContext<GateServices>,
   ref: PipelineRef,
   dossier: Dossier,
 ): Promise<Array<Objection | undefined>> {
@@ -46,7 +44,7 @@ export async function listObjections(
 }
 
 async function findObjections(
-  services: CoreServices,
+  services: GateServices,
   ref: PipelineRef,
   { gate }: Dossier,
   keys: readonly string[],
@@ -68,7 +66,7 @@ async function findObjections(
 }
 
 async function mayRead(
-  context: CallContext,
+  context: CallContext<GateServices>,
   { cluster, namespace }: PipelineRef,
   { workload: name, uid, attempt }: GateLink,
 ): Promise<boolean> {

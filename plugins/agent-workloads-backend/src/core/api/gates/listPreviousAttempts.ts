@@ -12,10 +12,11 @@ import type { ReadContext } from '../artifacts/readArtifacts';
 import { getAttemptMask } from '../read/getAttemptMask';
 import type { TextMask } from '../masking/maskValues';
 import type { AttemptSnapshot } from '../read/AttemptReader';
+import type { GateServices } from './services';
 
 /** How the attempts before a waiting gate's ended. With `withDetails`, also their comments and the values that differ. */
 export async function listPreviousAttempts(
-  context: ReadContext,
+  context: ReadContext<GateServices>,
   current: AttemptSnapshot,
   { withDetails }: { withDetails: boolean },
 ): Promise<PreviousAttempt[]> {

@@ -4,10 +4,11 @@ import { createRunMask } from '../masking/createRunMask';
 import { getAttemptMask } from '../read/getAttemptMask';
 import type { AttemptSnapshot } from '../read/AttemptReader';
 import { maskRunParameters } from '../views/showParameters';
+import type { GateServices } from './services';
 
 /** The masked defaults of the parameters for which a run has another value. */
 export async function listReplacedDefaults(
-  context: ReadContext,
+  context: ReadContext<GateServices>,
   attempt: AttemptSnapshot,
 ): Promise<GateContext['parameters']> {
   const defaults = attempt.listDefaults?.() ?? [];

@@ -6,10 +6,11 @@ import type { WorkloadRef } from '../permissions/resource';
 import { authorizeRunAgain } from '../control/runWorkloadAgain';
 import { computeNextValues } from '../read/nextValues';
 import { validateRunStart } from '../launch/validateRunStart';
+import type { GateServices } from './services';
 
 /** What the caller should check before they run a workload again with the same values. */
 export async function previewRunAgain(
-  context: ReadContext,
+  context: ReadContext<GateServices>,
   ref: WorkloadRef,
 ): Promise<RunAgainPreview> {
   const { by, read } = await authorizeRunAgain(context, ref);

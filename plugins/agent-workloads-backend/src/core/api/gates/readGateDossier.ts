@@ -32,10 +32,11 @@ import { listPreviousAttempts } from './listPreviousAttempts';
 import { listReplacedDefaults } from './listReplacedDefaults';
 import { listRoutineDefaults } from './listRoutineDefaults';
 import { listRuleParameters } from '../../domain/rules/approval/listRuleParameters';
+import type { GateServices } from './services';
 
 /** What an approver sees of a gate. Throws unless the caller may read the run's artifacts. */
 export async function readGateDossier(
-  context: ReadContext,
+  context: ReadContext<GateServices>,
   { nodeId, ...ref }: AttemptRef & { nodeId: string },
 ): Promise<GateDossier> {
   const run = await readRunFiles(context, ref);
@@ -45,7 +46,7 @@ export async function readGateDossier(
 
 /** Like `readGateDossier`, for a run that the request has already read. */
 export async function buildGateDossier(
-  context: ReadContext,
+  context: ReadContext<GateServices>,
   run: { snapshot: AttemptSnapshot; files: RunFiles; workload: WorkloadDetail },
   { nodeId, ...ref }: AttemptRef & { nodeId: string },
   options?: { skipFiles: boolean },

@@ -11,12 +11,13 @@ import type { WorkloadRef } from '../permissions/resource';
 import { revokeApprovals } from '../control/deleteWorkload';
 import { loadAttempt } from '../read/loadAttempt';
 import { wasCarriedOut } from './findRevocation';
+import type { GateServices } from './services';
 
 type RequestRef = WorkloadRef & { uid: string };
 
 /** An approval outlives its workload, so a deletion must still take it back. Undefined if there is nothing to revoke. */
 export async function revokeRemovedRequest(
-  context: ReadContext,
+  context: ReadContext<GateServices>,
   ref: RequestRef,
 ): Promise<RequestResult | undefined> {
   const found = await findRevocable(context, ref);
@@ -31,7 +32,7 @@ export async function revokeRemovedRequest(
 
 /** A removed workload has no `controls` that would tell its page. */
 export async function withCanRevoke(
-  context: ReadContext,
+  context: ReadContext<GateServices>,
   workload: WorkloadDetail,
 ): Promise<WorkloadDetail> {
   const { cluster, namespace, name, uid, archived } = workload;
@@ -45,7 +46,7 @@ export async function withCanRevoke(
 
 /** Undefined unless the caller may read the request, and its client can still act on an approval. */
 async function findRevocable(
-  context: ReadContext,
+  context: ReadContext<GateServices>,
   ref: RequestRef,
 ): Promise<{ permittedUser?: string; refusal?: string } | undefined> {
   const { callers, credentials, execution } = context;

@@ -7,10 +7,11 @@ import { getErrorMessage } from '../../domain/text';
 import { toStopTarget } from '../../domain/workload/storedStops';
 import { getRunFiles, type ReadContext } from '../artifacts/readArtifacts';
 import { loadAttempt } from '../read/loadAttempt';
+import type { GateServices } from './services';
 
 /** Adds why the policy holds a completed request's approval after a release. Nothing stores that, so this asks again. */
 export async function withPolicyHold(
-  context: ReadContext,
+  context: ReadContext<GateServices>,
   workload: WorkloadDetail,
 ): Promise<WorkloadDetail> {
   const { name, attempt, phase, revocation } = workload;
@@ -38,7 +39,7 @@ export async function withPolicyHold(
 }
 
 async function findHold(
-  context: ReadContext,
+  context: ReadContext<GateServices>,
   workload: WorkloadDetail,
 ): Promise<string | undefined> {
   const { cluster, namespace, name, uid, attempt, gateHistory } = workload;

@@ -19,7 +19,7 @@ import {
 } from '../../domain/pipeline/pipelineEditor';
 import { includesLauncher } from '../../domain/pipeline/connected/launchers';
 import type { ClusterStore } from '../../kube/ClusterStore';
-import type { CoreServices } from '../../wiring/createCoreServices';
+import type { InventoryServices } from './services';
 import type { NamespaceDecision } from '../permissions/NamespacePermissions';
 import { listPipelineTeam } from '../permissions/roles/Team';
 import type { Person } from '../callers/CallerResolver';
@@ -36,7 +36,10 @@ export interface PipelineAccess {
 
 /** Writes pass `fresh`, because the user may have just left the team. */
 export async function authorizePipelineEditor(
-  { callers, namespacePermissions }: CoreServices,
+  {
+    callers,
+    namespacePermissions,
+  }: Pick<InventoryServices, 'callers' | 'namespacePermissions'>,
   credentials: BackstageCredentials,
   { fresh = false } = {},
 ): Promise<PipelineAccess> {
@@ -87,7 +90,7 @@ export function toPipelineEditor(
 
 /** What the pages may offer. Applying and removing check again, against the cluster. */
 export function describePipelineAccess(
-  { clusters, clusterClients }: CoreServices,
+  { clusters, clusterClients }: InventoryServices,
   access: PipelineAccess,
   view: PipelineView,
 ): Pick<

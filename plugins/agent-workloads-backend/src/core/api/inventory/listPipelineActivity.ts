@@ -5,11 +5,15 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { computeStanding } from '../../domain/workload/standing';
 import type { RunResult } from '../../storage/history/History';
-import type { CallContext } from '../../wiring/createCoreServices';
+import type { InventoryServices } from './services';
 import { findWorkloadGaps } from './cacheGaps';
 import { filterConnectedGaps } from './patternGaps';
 import { buildArchiveQuery } from '../views/buildArchiveQuery';
-import { type Caller, VIEW_PERMISSIONS } from '../callers/CallerResolver';
+import {
+  type CallContext,
+  type Caller,
+  VIEW_PERMISSIONS,
+} from '../callers/CallerResolver';
 import type { WorkloadSnapshot } from '../read/WorkloadSnapshot';
 
 type Activity = PipelineActivityList['items'][number];
@@ -18,7 +22,7 @@ export const LAST_RUNS = 5;
 
 /** The unfinished runs and last results that the caller may read. Each key is `cluster/namespace/name`. */
 export async function listPipelineActivity(
-  context: CallContext,
+  context: CallContext<InventoryServices>,
   keys: readonly string[],
 ): Promise<PipelineActivityList> {
   const { audience, callers, credentials, history } = context;
@@ -77,7 +81,7 @@ function toKey(
 
 /** The readable workloads of each pipeline, newest first. Checks permissions once per group of the index. */
 function groupLiveRuns(
-  { clock, liveWorkloads }: CallContext,
+  { clock, liveWorkloads }: CallContext<InventoryServices>,
   { readable }: Caller,
   keys: readonly string[],
 ): Map<string, WorkloadSnapshot[]> {

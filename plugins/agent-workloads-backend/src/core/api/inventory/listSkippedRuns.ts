@@ -2,7 +2,7 @@ import type { ClusterView } from '@agent-workloads/backstage-plugin-agent-worklo
 import { listConnections } from '../../kube/namespaces/listNamespaces';
 import { findKnownConnection } from '../../kube/namespaces/getConnection';
 import { WatermarkStore } from '../../storage/WatermarkStore';
-import type { CoreServices } from '../../wiring/createCoreServices';
+import type { InventoryServices } from './services';
 import type { AllowedNamespaces } from '../permissions/NamespacePermissions';
 import { summarizeByPattern } from './patternGaps';
 
@@ -10,7 +10,7 @@ const SHOWN_MS = 24 * 60 * 60_000;
 
 /** The namespaces of a cluster in which `showAllRuns` has recently skipped runs, of those that the caller may see. */
 export async function listSkippedRuns(
-  { clusters, db, clock }: Pick<CoreServices, 'clusters' | 'db' | 'clock'>,
+  { clusters, db, clock }: Pick<InventoryServices, 'clusters' | 'db' | 'clock'>,
   cluster: string,
   visible: AllowedNamespaces,
   { summary = false } = {},

@@ -15,7 +15,8 @@ import {
   describeUnreadableTemplates,
   findEnvironment,
 } from '../../kube/templates';
-import type { CallContext } from '../../wiring/createCoreServices';
+import type { CallContext } from '../callers/CallerResolver';
+import type { InventoryServices } from './services';
 import { isAllowedIn } from '../permissions/NamespacePermissions';
 import { isPipeline } from './findPipelines';
 import { createTextMask } from '../masking/maskValues';
@@ -25,7 +26,7 @@ const MAX_TEXT_LENGTH = 8000;
 
 /** What a pipeline runs. Scripts are too large for the list of pipelines, which pages poll. */
 export async function readPipelineContainers(
-  context: CallContext,
+  context: CallContext<InventoryServices>,
   ref: PipelineRef,
 ): Promise<PipelineContainerList> {
   const { cluster, namespace, name } = ref;

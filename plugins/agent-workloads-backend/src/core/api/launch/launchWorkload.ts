@@ -19,16 +19,13 @@ import { getConnection } from '../../kube/namespaces/getConnection';
 import { findEnvironment, findWorkloadTemplate } from '../../kube/templates';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import { hasErrorName } from '../../runtime/hasErrorName';
-import type { Person } from '../callers/CallerResolver';
+import type { CallContext, Person } from '../callers/CallerResolver';
 import { assertNoProblems } from './validateRunStart';
 import { createWorkload } from './createWorkload';
 import { generateWorkloadName, computeLaunchId } from './buildLaunchSpec';
 import { prepareLaunch, type PreparedLaunch } from './prepareLaunch';
 import { NotAdmittedError } from '../../admission/admission';
-import type {
-  CallContext,
-  CoreServices,
-} from '../../wiring/createCoreServices';
+import type { LaunchServices } from './services';
 import { listQuorumApprovers } from '../../domain/gate/requirements';
 
 interface Launch extends PreparedLaunch {
@@ -64,7 +61,7 @@ export interface LaunchedWorkload {
  * Idempotent for the same user and key.
  */
 export async function launchWorkload(
-  context: CallContext,
+  context: CallContext<LaunchServices>,
   request: WorkloadLaunch,
   key?: string,
   labels?: Record<string, string>,
@@ -80,7 +77,7 @@ export async function launchWorkload(
 
 /** Runs the same checks and a dry run on the API server. Creates nothing. */
 export async function previewLaunch(
-  context: CallContext,
+  context: CallContext<LaunchServices>,
   request: WorkloadLaunch,
   key?: string,
 ): Promise<LaunchPreview> {
@@ -114,7 +111,7 @@ export async function previewLaunch(
 }
 
 async function prepare(
-  context: CallContext,
+  context: CallContext<LaunchServices>,
   request: WorkloadLaunch,
   key: string = randomUUID(),
 ): Promise<Launch> {
@@ -147,7 +144,7 @@ async function prepare(
 
 /** Looks for the workload first, because the API server would accept the name of a removed one. */
 async function createIdempotently(
-  services: CoreServices,
+  services: LaunchServices,
   launch: Launch,
   { dryRun }: { dryRun: boolean },
 ): Promise<Pick<LaunchedWorkload, 'workload' | 'isRemoved'>> {
@@ -166,7 +163,7 @@ async function createIdempotently(
 }
 
 async function findEarlierLaunch(
-  services: CoreServices,
+  services: LaunchServices,
   launch: Launch,
 ): Promise<EarlierLaunch> {
   const { store } = launch;
@@ -196,7 +193,7 @@ async function findEarlierLaunch(
 
 /** Anybody who edits workloads can copy the id. The seal proves the requester and the spec. */
 function hasCreated(
-  services: CoreServices,
+  services: LaunchServices,
   launch: Launch,
   existing: AgentWorkload,
 ): boolean {
@@ -228,7 +225,7 @@ function hasCreated(
 }
 
 async function findMissingPrerequisites(
-  services: CoreServices,
+  services: LaunchServices,
   { store, workload }: Launch,
 ): Promise<string[]> {
   const pipeline = findWorkloadTemplate(store, workload);
@@ -243,7 +240,7 @@ async function findMissingPrerequisites(
 }
 
 async function tryDryRun(
-  services: CoreServices,
+  services: LaunchServices,
   launch: Launch,
 ): Promise<LaunchPreview['problems']> {
   try {
@@ -262,7 +259,7 @@ async function tryDryRun(
 }
 
 function createLaunched(
-  services: CoreServices,
+  services: LaunchServices,
   {
     id,
     store,

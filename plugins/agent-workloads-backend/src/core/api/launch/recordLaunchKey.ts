@@ -3,7 +3,7 @@ import {
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ClusterStore } from '../../kube/ClusterStore';
-import type { CoreServices } from '../../wiring/createCoreServices';
+import type { LaunchServices } from './services';
 
 /** A request has its name in that annotation, and its key in a table of its own. */
 const LAUNCH_ID = /^[0-9a-f]{64}$/;
@@ -13,7 +13,7 @@ const LAUNCH_ID = /^[0-9a-f]{64}$/;
  * launch looks in the cluster before the database, so a repeat finds its workload at every moment.
  */
 export async function recordLaunchKey(
-  { launchKeys }: Pick<CoreServices, 'launchKeys'>,
+  { launchKeys }: Pick<LaunchServices, 'launchKeys'>,
   { clusterUid }: Pick<ClusterStore, 'clusterUid'>,
   workload: AgentWorkload,
 ): Promise<void> {

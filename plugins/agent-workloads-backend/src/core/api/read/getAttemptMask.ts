@@ -3,7 +3,7 @@ import { listStepValues } from '../../domain/run/masking/runSecrets';
 import type { RunParameter } from '../../domain/run/runParameters';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import { findEnvironment } from '../../kube/templates';
-import type { CoreServices } from '../../wiring/createCoreServices';
+import type { ReadServices } from './services';
 import type { AttemptSnapshot } from './AttemptReader';
 import { createRunLogMask, createRunMask } from '../masking/createRunMask';
 import { LogMask } from '../masking/LogMask';
@@ -14,7 +14,7 @@ import {
   type TextMask,
 } from '../masking/maskValues';
 
-type SecretSource = Pick<CoreServices, 'getSecrets' | 'clusters'>;
+type SecretSource = Pick<ReadServices, 'getSecrets' | 'clusters'>;
 
 /** The mask for the values and texts of an attempt of any kind. */
 export async function getAttemptMask(

@@ -14,10 +14,8 @@ import {
 import type { AttemptSnapshot } from './AttemptReader';
 import type { LiveWorkload } from './LiveWorkloads';
 import { toArchivedResource } from './WorkloadSnapshot';
-import type {
-  CallContext,
-  CoreServices,
-} from '../../wiring/createCoreServices';
+import type { CallContext } from '../callers/CallerResolver';
+import type { ReadServices } from './services';
 import { limitToConnection } from './limitToConnection';
 
 type WorkloadLookup =
@@ -26,7 +24,7 @@ type WorkloadLookup =
 
 /** Returns an attempt with the location of its files, if the caller may read the workload. Pass `readable` if known. */
 export async function loadAttempt(
-  context: CallContext,
+  context: CallContext<ReadServices>,
   ref: WorkloadRef & { attempt: number },
   readable?: AllowedWorkloads,
 ): Promise<AttemptSnapshot> {
@@ -51,7 +49,7 @@ export async function loadAttempt(
 
 /** A large record takes long to read, so this reuses the one that named the workload. */
 async function readArchived(
-  { attempts }: CoreServices,
+  { attempts }: ReadServices,
   newest: AttemptRecord,
   attempt: number,
 ): Promise<AttemptSnapshot | undefined> {
@@ -61,7 +59,7 @@ async function readArchived(
 }
 
 export async function findWorkload(
-  context: CallContext,
+  context: CallContext<ReadServices>,
   ref: WorkloadRef,
   { readable }: { readable: AllowedWorkloads },
 ): Promise<WorkloadLookup> {

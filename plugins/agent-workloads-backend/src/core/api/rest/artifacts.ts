@@ -8,7 +8,7 @@ import {
   readRunFiles,
 } from '../artifacts/readArtifacts';
 import { withMaskedSteps } from '../read/getAttemptMask';
-import type { CoreServices } from '../../wiring/createCoreServices';
+import type { RestServices } from './services';
 import type { HttpCaller, RouteHelpers } from './handlers';
 import { DownloadLimiter } from './DownloadLimiter';
 import { parseAttemptParams, getValidatedQuery } from './requestParams';
@@ -17,7 +17,7 @@ import { sendFile } from './sendFile';
 const ATTEMPT_PATH = '/workloads/:cluster/:namespace/:name/attempts/:attempt';
 
 export function addArtifactRoutes(
-  services: CoreServices,
+  services: RestServices,
   router: Router,
   { openAudited, read }: RouteHelpers,
 ): void {

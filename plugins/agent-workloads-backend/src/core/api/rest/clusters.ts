@@ -24,7 +24,7 @@ import { isQueriedNamespace } from '../inventory/findPipelines';
 import { filterConnectedGaps, summarizeGaps } from '../inventory/patternGaps';
 import { listPipelines } from '../inventory/Pipelines';
 import { readPipelineContainers } from '../inventory/readPipelineContainers';
-import type { CoreServices } from '../../wiring/createCoreServices';
+import type { RestServices } from './services';
 import type { RouteHelpers } from './handlers';
 import { getValidatedQuery, parseObjectRefParams } from './requestParams';
 import {
@@ -40,7 +40,7 @@ import {
 
 /** Lists clusters, environments and pipelines in the namespaces that the caller may see. All others seem not to exist. */
 export function addClusterRoutes(
-  services: CoreServices,
+  services: RestServices,
   router: Router,
   { read }: RouteHelpers,
 ): void {

@@ -7,7 +7,7 @@ import { hasErrorName } from '../../runtime/hasErrorName';
 import { deleteWorkload } from '../control/deleteWorkload';
 import { stopWorkload } from '../control/stopWorkload';
 import { revokeRemovedRequest } from '../gates/revokeRemovedRequest';
-import type { CoreServices } from '../../wiring/createCoreServices';
+import type { RestServices } from './services';
 import type { HttpCaller, RouteHelpers } from './handlers';
 import {
   parseObjectRefParams,
@@ -20,7 +20,7 @@ const resultMeta = ({ changed }: RequestResult) => ({ changed });
 
 /** Stops and deletes workloads. */
 export function addControlRoutes(
-  services: CoreServices,
+  services: RestServices,
   router: Router,
   { mutate }: RouteHelpers,
 ): void {

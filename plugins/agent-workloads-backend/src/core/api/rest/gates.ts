@@ -7,7 +7,7 @@ import { keepMaskedAnswers } from '../gates/keepMaskedAnswers';
 import { listGatePreviews } from '../gates/listGatePreviews';
 import { readGateDossier } from '../gates/readGateDossier';
 import type { ApproverCredentials } from '../../execution/ApproverCredentials';
-import type { CoreServices } from '../../wiring/createCoreServices';
+import type { RestServices } from './services';
 import type { HttpCaller, RouteHelpers } from './handlers';
 import { DownloadLimiter } from './DownloadLimiter';
 import {
@@ -18,7 +18,7 @@ import {
 
 /** Routes to read gates and to submit decisions. */
 export function addGateRoutes(
-  services: CoreServices & { approverCredentials: ApproverCredentials },
+  services: RestServices & { approverCredentials: ApproverCredentials },
   router: Router,
   { mutate, read }: RouteHelpers,
 ): void {

@@ -4,7 +4,7 @@ import { getClusterOrThrow } from '../../kube/Clusters';
 import { lintPipeline } from '../inventory/lintPipeline';
 import { isRecord } from '../../domain/isRecord';
 import type { WorkflowTemplate } from '../../domain/argo/types';
-import type { CoreServices } from '../../wiring/createCoreServices';
+import type { RestServices } from './services';
 import type { RouteHelpers } from './handlers';
 import { findPipelineQuorumWarning } from '../../domain/gate/quorumWarnings';
 
@@ -13,7 +13,7 @@ import { findPipelineQuorumWarning } from '../../domain/gate/quorumWarnings';
  * there and reports missing prerequisites, which requires the permission to apply pipelines in it.
  */
 export function addLintRoutes(
-  services: CoreServices,
+  services: RestServices,
   router: Router,
   { read }: RouteHelpers,
 ): void {

@@ -1,12 +1,12 @@
 import type { Router } from 'express';
 import { getGateReport, listDecidedGates } from '../gates/decidedGates';
-import type { CoreServices } from '../../wiring/createCoreServices';
+import type { RestServices } from './services';
 import type { HttpCaller, RouteHelpers } from './handlers';
 import { getValidatedQuery } from './requestParams';
 
 /** How gates ended. */
 export function addPastGateRoutes(
-  services: CoreServices,
+  services: RestServices,
   router: Router,
   { read }: RouteHelpers,
 ): void {

@@ -7,7 +7,7 @@ import { getAttemptView } from '../views/getAttemptView';
 import { getWorkload } from '../views/getWorkload';
 import { getWorkloadFilters } from '../views/getWorkloadFilters';
 import { listWorkloads } from '../views/listWorkloads';
-import type { CoreServices } from '../../wiring/createCoreServices';
+import type { RestServices } from './services';
 import type { HttpCaller, RouteHelpers } from './handlers';
 import {
   parseAttemptParams,
@@ -21,7 +21,7 @@ import { withPolicyHold } from '../gates/withPolicyHold';
 import { listPipelineActivity } from '../inventory/listPipelineActivity';
 
 export function addWorkloadRoutes(
-  services: CoreServices,
+  services: RestServices,
   router: Router,
   { mutateAsUserOrService, read }: RouteHelpers,
 ): void {

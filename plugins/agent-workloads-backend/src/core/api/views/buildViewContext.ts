@@ -1,7 +1,7 @@
 import { findKnownConnection } from '../../kube/namespaces/getConnection';
 import { VIEW_PERMISSIONS } from '../callers/CallerResolver';
 import type { ViewContext } from './workloadViews';
-import type { CoreServices } from '../../wiring/createCoreServices';
+import type { ViewServices } from './services';
 import { CONTENT_PERMISSIONS } from '../masking/disclosure';
 
 export const VALUE_PERMISSIONS = {
@@ -10,7 +10,10 @@ export const VALUE_PERMISSIONS = {
 };
 
 export function buildViewContext(
-  services: CoreServices,
+  services: Pick<
+    ViewServices,
+    'clock' | 'clusters' | 'liveSearchValues' | 'liveWorkloads'
+  >,
   caller: ViewContext['caller'],
 ): ViewContext {
   const { clock, liveWorkloads } = services;

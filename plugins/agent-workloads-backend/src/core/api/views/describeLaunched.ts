@@ -3,13 +3,24 @@ import { computeStanding } from '../../domain/workload/standing';
 import type { LaunchedWorkload } from '../launch/launchWorkload';
 import { CONTROL_PERMISSIONS } from '../control/buildRunControls';
 import { toWorkloadDetail } from './workloadViews';
-import type { CallContext } from '../../wiring/createCoreServices';
+import type { CallContext } from '../callers/CallerResolver';
+import type { ViewServices } from './services';
 import { withMaskedSpec } from './showParameters';
 import { VALUE_PERMISSIONS, buildViewContext } from './buildViewContext';
 
 /** Describes a workload right after its launch, when the caches may not have it yet. */
 export async function describeLaunched(
-  context: CallContext,
+  context: CallContext<
+    Pick<
+      ViewServices,
+      | 'callers'
+      | 'clock'
+      | 'clusters'
+      | 'history'
+      | 'liveSearchValues'
+      | 'liveWorkloads'
+    >
+  >,
   { store, workload, warnings = [], isRemoved }: LaunchedWorkload,
 ): Promise<WorkloadDetail> {
   const { callers, liveWorkloads } = context;

@@ -1,5 +1,5 @@
 import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import type { CoreServices } from '../../wiring/createCoreServices';
+import type { ViewServices } from './services';
 import type { AllowedWorkloads } from '../permissions/WorkloadPermissions';
 import { buildArchiveSearch } from './buildArchiveQuery';
 import { listRowValues } from './listRowValues';
@@ -9,7 +9,7 @@ import { toAttemptKey, type WorkloadSnapshot } from '../read/WorkloadSnapshot';
 export type EarlierMatches = ReadonlyMap<string, number>;
 
 export function findEarlierMatches(
-  { history }: CoreServices,
+  { history }: ViewServices,
   rows: readonly WorkloadSnapshot[],
   text: string,
   values: AllowedWorkloads,
@@ -22,7 +22,7 @@ export function findEarlierMatches(
 
 /** The `matchedAttempt` of each row, in the same order. Its values are protected as on that attempt's own page. */
 export async function showEarlierMatches(
-  services: CoreServices,
+  services: ViewServices,
   rows: readonly WorkloadSnapshot[],
   matches: EarlierMatches,
   /** Undefined if the rows have no values. */

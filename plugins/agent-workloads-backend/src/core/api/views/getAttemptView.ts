@@ -2,7 +2,8 @@ import type { AttemptView } from '@agent-workloads/backstage-plugin-agent-worklo
 import { maskRunMessage } from '../../domain/run/masking/RunMessage';
 import { readStatusMessage } from '../../domain/workload/messageKinds';
 import type { WorkloadRef } from '../permissions/resource';
-import type { CallContext } from '../../wiring/createCoreServices';
+import type { CallContext } from '../callers/CallerResolver';
+import type { ViewServices } from './services';
 import { getAttemptMask, isConnectedAttempt } from '../read/getAttemptMask';
 import {
   CONTENT_PERMISSIONS,
@@ -16,7 +17,7 @@ import { loadAttempt } from '../read/loadAttempt';
 
 /** An attempt with its graph. Its parameters are protected like artifacts, as are the steps' values in a connected namespace. */
 export async function getAttemptView(
-  context: CallContext,
+  context: CallContext<ViewServices>,
   ref: WorkloadRef & { attempt: number },
 ): Promise<AttemptView> {
   const snapshot = await loadAttempt(context, ref);

@@ -8,7 +8,11 @@ import { findKnownConnection } from '../../kube/namespaces/getConnection';
 import type { WorkloadRef } from '../permissions/resource';
 import { withReplacement } from '../read/withReplacement';
 import { listAllGates, listAttemptSummaries } from '../read/AttemptReader';
-import type { Caller, CallerWith } from '../callers/CallerResolver';
+import type {
+  CallContext,
+  Caller,
+  CallerWith,
+} from '../callers/CallerResolver';
 import { describeOutsideRun } from '../control/describeOutsideRun';
 import { findUsualDuration } from './findUsualDuration';
 import {
@@ -19,10 +23,7 @@ import {
 import type { WorkloadSnapshot } from '../read/WorkloadSnapshot';
 import { withMaskedGates } from './withMaskedGates';
 import { toWorkloadDetail } from './workloadViews';
-import type {
-  CallContext,
-  CoreServices,
-} from '../../wiring/createCoreServices';
+import type { ViewServices } from './services';
 import { showParameterChanges, withMaskedSpec } from './showParameters';
 import {
   loadAttempt,
@@ -33,7 +34,7 @@ import { VALUE_PERMISSIONS, buildViewContext } from './buildViewContext';
 
 /** Returns the current attempt unless `attempt` is set. */
 export async function getWorkload(
-  context: CallContext,
+  context: CallContext<ViewServices>,
   { attempt: requestedAttempt, ...ref }: WorkloadRef & { attempt?: number },
 ): Promise<WorkloadDetail> {
   const { audience, callers, history, liveWorkloads } = context;
@@ -119,7 +120,7 @@ export async function getWorkload(
 }
 
 async function getEarlierAttempt(
-  services: CoreServices,
+  services: ViewServices,
   { clusterUid, uid, resource }: WorkloadSnapshot,
   attempt: number,
   caller: Caller & CallerWith<'runAgain' | 'values' | 'logs'>,
@@ -142,7 +143,7 @@ async function getEarlierAttempt(
 
 /** Adds problems with approvers to the gates that wait for people. */
 async function withApproverProblems(
-  services: CoreServices,
+  services: ViewServices,
   { authors, resource }: WorkloadSnapshot,
   detail: WorkloadDetail,
 ): Promise<WorkloadDetail> {

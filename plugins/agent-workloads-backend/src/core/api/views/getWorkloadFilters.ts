@@ -2,10 +2,14 @@ import type { WorkloadFilters } from '@agent-workloads/backstage-plugin-agent-wo
 import type { ArchivedRunScope } from '../../storage/history/History';
 import { toResourceView } from '../permissions/resource';
 import { buildArchiveQuery } from './buildArchiveQuery';
-import { VIEW_PERMISSIONS, type Caller } from '../callers/CallerResolver';
+import {
+  type CallContext,
+  VIEW_PERMISSIONS,
+  type Caller,
+} from '../callers/CallerResolver';
 import { collectFilterValues } from '../read/collectFilterValues';
 import type { LiveWorkloads } from '../read/LiveWorkloads';
-import type { CallContext } from '../../wiring/createCoreServices';
+import type { ViewServices } from './services';
 import { buildViewContext } from './buildViewContext';
 
 /** The most combinations of cluster, namespace, owner and pipeline that are read for filters. */
@@ -14,7 +18,7 @@ const MAX_FILTER_VALUES = 50_000;
 
 /** The values by which the caller can filter lists. */
 export async function getWorkloadFilters(
-  context: CallContext,
+  context: CallContext<ViewServices>,
   {
     archived,
     ...search
@@ -34,7 +38,7 @@ export async function getWorkloadFilters(
 
 /** Many namespaces have more combinations than values. Then one scope for each value is enough, but reads the archive three more times. */
 async function listArchivedScopes(
-  history: CallContext['history'],
+  history: ViewServices['history'],
   filter: ReturnType<typeof buildArchiveQuery>['filter'],
 ): Promise<ArchivedRunScope[]> {
   const scopes = await history.listRunScopes({

@@ -12,7 +12,7 @@ import {
   type AttemptRecord,
   getArchivedParameters,
 } from '../../storage/history/History';
-import type { CoreServices } from '../../wiring/createCoreServices';
+import type { ViewServices } from './services';
 import { createRunMask } from '../masking/createRunMask';
 import type { AllowedWorkloads } from '../permissions/WorkloadPermissions';
 import type { WorkloadSnapshot } from '../read/WorkloadSnapshot';
@@ -21,7 +21,7 @@ const MAX_VALUES = 64;
 /** A longer one is a document, which no row can show. */
 const MAX_VALUE_LENGTH = 1000;
 
-type Services = Pick<CoreServices, 'clusters' | 'getSecrets' | 'history'>;
+type Services = Pick<ViewServices, 'clusters' | 'getSecrets' | 'history'>;
 type RowValues = Pick<WorkloadSummary, 'parameters' | 'ruleParameters'>;
 
 /**

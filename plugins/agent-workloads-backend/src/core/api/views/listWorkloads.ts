@@ -14,12 +14,13 @@ import { oneDayBefore, queryLiveWorkloads } from './queryLiveWorkloads';
 import type { LiveWorkloads } from '../read/LiveWorkloads';
 import type { WorkloadSnapshot } from '../read/WorkloadSnapshot';
 import { toWorkloadSummary, type ViewContext } from './workloadViews';
-import type { CallContext } from '../../wiring/createCoreServices';
+import type { CallContext } from '../callers/CallerResolver';
+import type { ViewServices } from './services';
 import { VALUE_PERMISSIONS, buildViewContext } from './buildViewContext';
 
 /** Returns only what the caller may read. That includes the counts. */
 export async function listWorkloads(
-  context: CallContext,
+  context: CallContext<ViewServices>,
   query: ListWorkloadsQuery,
 ): Promise<WorkloadPage> {
   const { audience, callers, history, liveWorkloads } = context;

@@ -9,10 +9,7 @@ import { listShownParameters } from '../../domain/workload/attemptValues';
 import { showValue } from '../artifacts/showGateValues';
 import { isExternalRun } from '../../domain/workload/externalRun';
 import type { AttemptRecord } from '../../storage/history/History';
-import type {
-  CallContext,
-  CoreServices,
-} from '../../wiring/createCoreServices';
+import type { ViewServices } from './services';
 import { createRunMask } from '../masking/createRunMask';
 import {
   getAttemptMask,
@@ -23,7 +20,7 @@ import { getDisclosure, type ContentAccess } from '../masking/disclosure';
 import { maskSpec } from '../masking/maskParameters';
 import { createTextMask, type TextMask } from '../masking/maskValues';
 import type { AttemptSnapshot } from '../read/AttemptReader';
-import type { CallerWith } from '../callers/CallerResolver';
+import type { CallContext, CallerWith } from '../callers/CallerResolver';
 import type { WorkloadSnapshot } from '../read/WorkloadSnapshot';
 import type { LiveWorkload } from '../read/LiveWorkloads';
 import { findSendBackProblem, repeatLastValues } from '../read/nextValues';
@@ -35,7 +32,7 @@ const MAX_VALUE_LENGTH = 32_768;
 
 /** The values of an attempt. The rest of its page works even if the secrets to mask can't be read. */
 export async function showParameters(
-  context: CallContext,
+  context: CallContext<ViewServices>,
   attempt: AttemptSnapshot,
 ): Promise<
   Pick<AttemptView, 'parameters' | 'parametersProblem' | 'copy' | 'copyProblem'>
@@ -69,7 +66,7 @@ export async function showParameters(
 
 /** What an attempt produced. It is protected like its parameters. */
 export async function showOutputs(
-  context: CallContext,
+  context: CallContext<ViewServices>,
   attempt: AttemptSnapshot,
 ): Promise<Pick<AttemptView, 'outputs' | 'outputsProblem'>> {
   const { outputs } = attempt;
@@ -105,7 +102,7 @@ function describeHiddenValues(access?: { refusal?: string }): string {
 
 /** Where the pipeline differs from the last attempt. Callers who can't see values still get the names. */
 export async function showParameterChanges(
-  context: CallContext,
+  context: CallContext<Pick<ViewServices, 'getSecrets'>>,
   live: LiveWorkload,
   records: readonly AttemptRecord[],
   maySeeValues: boolean,
@@ -140,7 +137,7 @@ export async function showParameterChanges(
 
 /** Hides the values in a connected workload's spec. Only callers who may run it again get its secrets. */
 export function withMaskedSpec(
-  { clusters }: CoreServices,
+  { clusters }: Pick<ViewServices, 'clusters'>,
   detail: WorkloadDetail,
   {
     snapshot,
@@ -186,7 +183,7 @@ function isConnectedRun(
 }
 
 async function getValueAccess(
-  context: CallContext,
+  context: CallContext<ViewServices>,
   attempt: AttemptSnapshot,
 ): Promise<{ refusal?: string; mask: TextMask }> {
   const { permitted } = await context.permissions.authorize(

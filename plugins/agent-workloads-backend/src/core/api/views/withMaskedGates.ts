@@ -3,14 +3,14 @@ import type {
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { hasLoopItem } from '../../domain/run/masking/loopItems';
-import type { CoreServices } from '../../wiring/createCoreServices';
+import type { ViewServices } from './services';
 import { getGateMasks } from '../read/getAttemptMask';
 import { maskGate } from '../masking/maskGate';
 import type { AttemptSnapshot } from '../read/AttemptReader';
 
 /** Masks the gates of a connected run. Its mask takes the whole graph, so it is read only if a gate can have a value. */
 export async function withMaskedGates(
-  services: CoreServices,
+  services: ViewServices,
   detail: WorkloadDetail,
   loadAttempt: () => Promise<AttemptSnapshot>,
 ): Promise<WorkloadDetail> {

@@ -26,17 +26,15 @@ import type { NamespaceScope } from '../../../core/api/permissions/roles/Roles';
 import { findTokenDenial } from '../../../core/api/callers/viewer';
 import { isRecord } from '../../../core/domain/isRecord';
 import { getClusterOrThrow } from '../../../core/kube/Clusters';
-import type {
-  CallContext,
-  CoreServices,
-} from '../../../core/wiring/createCoreServices';
+import type { CallContext } from '../../../core/api/callers/CallerResolver';
+import type { ProvisioningServices } from '../services';
 import { containsOnlyPipelines } from './manifests';
 import { assertPipelinesUnrestricted } from './governancePermissions';
 import type { ManifestAuthor } from './ApplyPlan';
 import { notifyOwnerChange } from '../environments/environmentNotifications';
 import { getProvisioning } from '../createProvisioning';
 
-type UserContext = CoreServices & {
+type UserContext = ProvisioningServices & {
   credentials: BackstageCredentials<BackstageUserPrincipal>;
 };
 
@@ -85,7 +83,7 @@ export async function applyManifests(
 }
 
 export async function readManifestStatus(
-  context: CallContext,
+  context: CallContext<ProvisioningServices>,
   cluster: string,
   objects: readonly ObjectKey[],
 ): Promise<ObjectReadiness[]> {

@@ -21,7 +21,8 @@ import { getClusterOrThrow } from '../../../core/kube/Clusters';
 import type { ClusterStore } from '../../../core/kube/ClusterStore';
 import { KubeApiError } from '../../../core/kube/errors';
 import type { Clock } from '../../../core/runtime/Clock';
-import type { CallContext } from '../../../core/wiring/createCoreServices';
+import type { CallContext } from '../../../core/api/callers/CallerResolver';
+import type { ProvisioningServices } from '../services';
 import {
   type ArgoNamespaceValues,
   buildArgoNamespace,
@@ -38,7 +39,7 @@ const CONNECT_TIMEOUT_MS = 30_000;
 const CONNECT_POLL_MS = 200;
 
 function completeValues(
-  context: CallContext,
+  context: CallContext<ProvisioningServices>,
   store: ClusterStore,
   request: ArgoNamespaceRequest,
 ): ArgoNamespaceValues {
@@ -112,7 +113,7 @@ async function checkName(
 
 /** The provisioner's account, or why it can't create a namespace. */
 async function findCreator(
-  { clusterClients }: CallContext,
+  { clusterClients }: CallContext<ProvisioningServices>,
   cluster: string,
 ): Promise<{ objects: ClusterObjects } | { problem: string }> {
   const objects = clusterClients.find(
@@ -136,7 +137,7 @@ async function findCreator(
 
 /** Changes nothing, and needs no provisioner, so that anybody who sees the namespace can propose it. */
 export async function planArgoNamespace(
-  context: CallContext,
+  context: CallContext<ProvisioningServices>,
   cluster: string,
   request: ArgoNamespaceRequest,
 ): Promise<ArgoNamespacePlan> {
@@ -184,7 +185,7 @@ async function waitUntilConnected(
 
 /** The request has only values, so it can't make the provisioner write any other object. */
 export async function createArgoNamespace(
-  context: CallContext,
+  context: CallContext<ProvisioningServices>,
   cluster: string,
   request: ArgoNamespaceRequest,
 ): Promise<ArgoNamespaceResult> {

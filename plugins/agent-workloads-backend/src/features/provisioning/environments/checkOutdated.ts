@@ -1,6 +1,6 @@
 import type { SetupLine } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ClusterStore } from '../../../core/kube/ClusterStore';
-import type { CoreServices } from '../../../core/wiring/createCoreServices';
+import type { ProvisioningServices } from '../services';
 import { listStaleSecrets, readSecretDigests } from '../apply/secretDigests';
 import { CATALOG_UNAVAILABLE } from '../CatalogTemplates';
 import { skippedCheck } from './environmentChecks';
@@ -19,7 +19,7 @@ function listSome(names: readonly string[]): string {
 
 /** The namespaces with a Secret that differed from app-config at their last update, which kept it. */
 export function listNamespacesWithKeptSecrets(
-  { sealer, config }: CoreServices,
+  { sealer, config }: Pick<ProvisioningServices, 'config' | 'sealer'>,
   store: ClusterStore,
 ): string[] {
   return store.environments.list().flatMap(configMap => {
@@ -35,7 +35,10 @@ export function listNamespacesWithKeptSecrets(
 
 /** Counts all outdated environments and pipelines of a cluster. */
 export async function checkOutdated(
-  services: CoreServices,
+  services: Pick<
+    ProvisioningServices,
+    'auth' | 'catalog' | 'config' | 'logger' | 'sealer'
+  >,
   store: ClusterStore,
 ): Promise<SetupLine[]> {
   const configMaps = store.environments.list();

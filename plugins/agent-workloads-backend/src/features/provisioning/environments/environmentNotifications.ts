@@ -8,7 +8,7 @@ import { computeStanding } from '../../../core/domain/workload/standing';
 import { getClusterOrThrow } from '../../../core/kube/Clusters';
 import type { ClusterStore } from '../../../core/kube/ClusterStore';
 import { findEnvironment } from '../../../core/kube/templates';
-import type { CoreServices } from '../../../core/wiring/createCoreServices';
+import type { ProvisioningServices } from '../services';
 import { toLiveSchedule } from '../../schedules';
 import {
   MAX_NOTIFICATION_RECIPIENTS,
@@ -37,7 +37,7 @@ const MAX_NAME_LIST_LENGTH = 200;
 
 /** Notifies the owner of a new environment, or both owners when ownership changes. */
 export async function notifyOwnerChange(
-  services: CoreServices,
+  services: ProvisioningServices,
   environment: NamespaceRef & {
     title: string;
     owner: string;
@@ -64,7 +64,7 @@ export async function notifyOwnerChange(
 
 /** If repeated, Backstage replaces the notifications because of their scope. */
 export async function notifyRemoval(
-  services: CoreServices,
+  services: ProvisioningServices,
   ref: NamespaceRef,
   by: string,
   dataLoss: readonly string[] = [UNKNOWN_DATA_LOSS],
@@ -80,7 +80,7 @@ export async function notifyRemoval(
 }
 
 async function sendOrWarn(
-  services: CoreServices,
+  services: ProvisioningServices,
   ref: NamespaceRef,
   send: () => Promise<void>,
 ): Promise<void> {
@@ -97,7 +97,7 @@ async function sendOrWarn(
 }
 
 async function sendRemoval(
-  services: CoreServices,
+  services: ProvisioningServices,
   store: ClusterStore,
   { cluster, namespace }: NamespaceRef,
   by: string,
@@ -150,7 +150,7 @@ async function sendRemoval(
 }
 
 function listAffectedResources(
-  { liveWorkloads, sealer }: CoreServices,
+  { liveWorkloads, sealer }: ProvisioningServices,
   store: ClusterStore,
   namespace: string,
 ): AffectedResource[] {

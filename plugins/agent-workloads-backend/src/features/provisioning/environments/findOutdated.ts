@@ -11,7 +11,7 @@ import {
 import { getSharedValues } from '../../../core/config/provisioningConfig';
 import type { WorkflowTemplate } from '../../../core/domain/argo/types';
 import type { ClusterStore } from '../../../core/kube/ClusterStore';
-import type { CoreServices } from '../../../core/wiring/createCoreServices';
+import type { ProvisioningServices } from '../services';
 import { getData } from '../apply/manifests';
 import { listStaleSecrets, readSecretDigests } from '../apply/secretDigests';
 import { CatalogTemplates } from '../CatalogTemplates';
@@ -21,7 +21,7 @@ import { getEnvironmentTemplate } from './getEnvironmentTemplate';
 import { formatValue } from './formatValue';
 import type { SharedValues } from './separatePlatformValues';
 
-type Context = Pick<CoreServices, 'config' | 'sealer'> & {
+type Context = Pick<ProvisioningServices, 'config' | 'sealer'> & {
   templates: CatalogTemplates;
 };
 type EnvironmentConfigMap = { metadata: ObjectMeta; data?: unknown };
@@ -60,7 +60,7 @@ function listChangedValues(
 
 /** Reads the software templates of these environments and their pipelines, with one request to the catalog. */
 export function readCatalogTemplates(
-  services: CoreServices,
+  services: Pick<ProvisioningServices, 'auth' | 'catalog' | 'logger'>,
   configMaps: readonly { metadata: ObjectMeta }[],
   pipelines: readonly WorkflowTemplate[],
 ): Promise<CatalogTemplates> {

@@ -27,7 +27,8 @@ import type {
 import { getClusterOrThrow } from '../../../core/kube/Clusters';
 import type { ClusterStore } from '../../../core/kube/ClusterStore';
 import { findEnvironment } from '../../../core/kube/templates';
-import type { CallContext } from '../../../core/wiring/createCoreServices';
+import type { CallContext } from '../../../core/api/callers/CallerResolver';
+import type { ProvisioningServices } from '../services';
 import { checkEnvironment } from './checkEnvironment';
 import { buildEnvironmentForm } from './buildEnvironmentForm';
 import { findManualEdits } from './findManualEdits';
@@ -78,7 +79,7 @@ function getVersion(
 
 /** Shows an environment as it is in its cluster. */
 export async function getEnvironment(
-  context: CallContext,
+  context: CallContext<ProvisioningServices>,
   ref: NamespaceRef,
   provisioning: FormSources | undefined,
   platformValues: readonly string[] = [],

@@ -6,7 +6,8 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { NamespaceRef } from '../../../core/api/permissions/namespaceResource';
 import { getClusterOrThrow } from '../../../core/kube/Clusters';
-import type { CallContext } from '../../../core/wiring/createCoreServices';
+import type { CallContext } from '../../../core/api/callers/CallerResolver';
+import type { ProvisioningServices } from '../services';
 import { kubeCallOrThrow } from '../apply/kubeFailures';
 import { toObjectKey } from '../apply/manifests';
 import { getProvisioning } from '../createProvisioning';
@@ -17,7 +18,7 @@ import { runPrepareJob } from './prepareJob';
 // Each operation checks permissions before it reads anything from a cluster.
 
 export async function removeEnvironment(
-  context: CallContext,
+  context: CallContext<ProvisioningServices>,
   ref: NamespaceRef,
   { dryRun, by }: { dryRun: boolean; by: string },
 ): Promise<EnvironmentRemoval> {
@@ -61,7 +62,7 @@ export async function removeEnvironment(
 
 /** Checks the bucket and the database of an environment again. */
 export async function prepareEnvironment(
-  context: CallContext,
+  context: CallContext<ProvisioningServices>,
   ref: NamespaceRef,
 ): Promise<RequestResult> {
   const { credentials } = context;

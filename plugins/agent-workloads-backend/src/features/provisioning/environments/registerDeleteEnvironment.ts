@@ -1,8 +1,10 @@
 import { withAuditEvent } from '../../../core/runtime/audited';
-import type { CoreServices } from '../../../core/wiring/createCoreServices';
+import type { ProvisioningServices } from '../services';
 import { removeEnvironment } from './operations';
 
-export function registerDeleteEnvironment(services: CoreServices): void {
+export function registerDeleteEnvironment(
+  services: ProvisioningServices,
+): void {
   const { actionsRegistry, auditor, callers } = services;
   actionsRegistry.register({
     name: 'delete-environment',

@@ -10,7 +10,7 @@ import { getErrorMessage } from '../../../core/domain/text';
 import type { ClusterStore } from '../../../core/kube/ClusterStore';
 import { findEnvironment } from '../../../core/kube/templates';
 import type { TrialRecord } from '../../../core/storage/TrialStore';
-import type { CoreServices } from '../../../core/wiring/createCoreServices';
+import type { ProvisioningServices } from '../services';
 import { usesPlatformService } from '../apply/planSecretWrite';
 import {
   digestSecretValues,
@@ -20,7 +20,7 @@ import {
 import { getNamespaceSecrets } from '../apply/secretValues';
 import { skippedCheck } from './environmentChecks';
 
-type Context = Pick<CoreServices, 'config' | 'sealer'>;
+type Context = Pick<ProvisioningServices, 'config' | 'sealer'>;
 interface Environment {
   store: ClusterStore;
   namespace: string;
@@ -101,7 +101,7 @@ export function listUntestedSecrets(
 
 /** Says what to do about each of those Secrets. */
 export async function checkUntestedSecrets(
-  services: Context & Pick<CoreServices, 'trials'>,
+  services: Context & Pick<ProvisioningServices, 'trials'>,
   environment: Environment,
 ): Promise<SetupLine[]> {
   const { store, namespace } = environment;

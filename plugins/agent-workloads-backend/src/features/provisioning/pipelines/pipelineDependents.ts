@@ -10,7 +10,7 @@ import {
 } from '../../../core/domain/pipeline/budget';
 import { computeStanding } from '../../../core/domain/workload/standing';
 import type { ClusterStore, ObjectRef } from '../../../core/kube/ClusterStore';
-import type { CoreServices } from '../../../core/wiring/createCoreServices';
+import type { ProvisioningServices } from '../services';
 import { summarizeWorkloadTemplate } from '../../schedules';
 
 /** Includes suspended ones. */
@@ -65,7 +65,7 @@ function refersTo(value: unknown, name: string): boolean {
 
 /** Tells the author of a new pipeline what it takes over. Pruning and kubectl leave schedules and runs behind. */
 export async function describeInheritance(
-  { retiredPipelines }: CoreServices,
+  { retiredPipelines }: ProvisioningServices,
   store: ClusterStore,
   ref: ObjectRef,
   budget: Budget,

@@ -10,7 +10,7 @@ import { parseObjectRefParams } from '../../../core/api/rest/requestParams';
 import { getSharedValues } from '../../../core/config/provisioningConfig';
 import { getClusterOrThrow } from '../../../core/kube/Clusters';
 import { assertNotConnected } from '../../../core/kube/namespaces/requireNamespace';
-import type { CoreServices } from '../../../core/wiring/createCoreServices';
+import type { ProvisioningServices } from '../services';
 import { CatalogTemplates } from '../CatalogTemplates';
 import { findRepository } from '../environments/gitRepository';
 import { buildPipelineForm } from './buildPipelineForm';
@@ -22,7 +22,7 @@ import { getPipelineTemplate } from './templateRecord';
 
 /** Serves pipelines as form values for the template that creates them, to callers who may change them. */
 export function addPipelineFormRoutes(
-  services: CoreServices,
+  services: ProvisioningServices,
   router: Router,
   { readAsUser }: RouteHelpers,
 ): void {

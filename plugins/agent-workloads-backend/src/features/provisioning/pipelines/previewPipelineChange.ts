@@ -14,7 +14,8 @@ import { readPipelineApproval } from '../../../core/domain/pipeline/floor';
 import { getClusterOrThrow } from '../../../core/kube/Clusters';
 import type { ClusterStore } from '../../../core/kube/ClusterStore';
 import { assertNotConnected } from '../../../core/kube/namespaces/requireNamespace';
-import type { CallContext } from '../../../core/wiring/createCoreServices';
+import type { CallContext } from '../../../core/api/callers/CallerResolver';
+import type { ProvisioningServices } from '../services';
 import {
   findParameterProblem,
   listScheduleDifferences,
@@ -34,7 +35,7 @@ interface PipelineChange {
 
 /** Lists the runs and schedules that are affected if a pipeline's form is submitted with these answers. */
 export async function previewPipelineChange(
-  context: CallContext,
+  context: CallContext<ProvisioningServices>,
   ref: PipelineRef,
   answers: unknown,
 ): Promise<PipelineChangePreview> {
@@ -66,7 +67,7 @@ export async function previewPipelineChange(
 }
 
 function findScheduleEffect(
-  { settings }: CallContext,
+  { settings }: CallContext<ProvisioningServices>,
   store: ClusterStore,
   schedule: AgentWorkloadSchedule,
   change: PipelineChange,

@@ -5,7 +5,10 @@ import {
   type PipelineRemoval,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError, NotAllowedError } from '@backstage/errors';
-import { assertInteractive } from '../../../core/api/callers/CallerResolver';
+import {
+  type CallContext,
+  assertInteractive,
+} from '../../../core/api/callers/CallerResolver';
 import {
   findPipelineManager,
   isPartOfEnvironment,
@@ -15,7 +18,7 @@ import { getClusterOrThrow } from '../../../core/kube/Clusters';
 import type { ClusterStore } from '../../../core/kube/ClusterStore';
 import { KINDS } from '../../../core/kube/kinds';
 import { requireNamespace } from '../../../core/kube/namespaces/requireNamespace';
-import type { CallContext } from '../../../core/wiring/createCoreServices';
+import type { ProvisioningServices } from '../services';
 import { BatchStore } from '../../batches';
 import { deleteTeamRules } from '../../policies';
 import { kubeCallOrThrow } from '../apply/kubeFailures';
@@ -37,7 +40,7 @@ const MAX_LISTED_NAMES = 50;
 
 /** Deletes the WorkflowTemplate last, so that a call after a crash finds it and does the rest. */
 export async function removePipeline(
-  context: CallContext,
+  context: CallContext<ProvisioningServices>,
   ref: PipelineRef,
   { dryRun, uid }: { dryRun: boolean; uid?: string },
 ): Promise<PipelineRemoval> {
@@ -88,7 +91,11 @@ export async function removePipeline(
 }
 
 async function authorizeRemoval(
-  { callers, credentials, namespacePermissions }: CallContext,
+  {
+    callers,
+    credentials,
+    namespacePermissions,
+  }: CallContext<ProvisioningServices>,
   ref: PipelineRef,
 ): Promise<void> {
   await namespacePermissions.assertAllowed(
@@ -105,7 +112,7 @@ async function authorizeRemoval(
 }
 
 async function planRemoval(
-  context: CallContext,
+  context: CallContext<ProvisioningServices>,
   store: ClusterStore,
   ref: PipelineRef,
   template: KubeObject,

@@ -9,7 +9,8 @@ import type { WorkloadResource } from '../../../core/api/permissions/resource';
 import type { AllowedWorkloads } from '../../../core/api/permissions/WorkloadPermissions';
 import type { ClusterStore } from '../../../core/kube/ClusterStore';
 import { requireNamespace } from '../../../core/kube/namespaces/requireNamespace';
-import type { CallContext } from '../../../core/wiring/createCoreServices';
+import type { CallContext } from '../../../core/api/callers/CallerResolver';
+import type { ProvisioningServices } from '../services';
 import { summarizeWorkloadTemplate, toLiveSchedule } from '../../schedules';
 
 const MAX_LISTED_DEPENDENTS = 50;
@@ -22,7 +23,12 @@ export type DependentSchedule = Omit<Details, 'objective'> & {
 
 /** Shows those of a pipeline's cached runs and schedules that the caller may read. Throws if the caches may lack some. */
 export async function toDependentViews(
-  { permissions, credentials, liveWorkloads, sealer }: CallContext,
+  {
+    permissions,
+    credentials,
+    liveWorkloads,
+    sealer,
+  }: CallContext<ProvisioningServices>,
   store: ClusterStore,
   namespace: string,
   dependents: {

@@ -11,7 +11,7 @@ import type {
 } from '../../../core/kube/ClusterObjects';
 import type { ClusterStore } from '../../../core/kube/ClusterStore';
 import { KINDS } from '../../../core/kube/kinds';
-import type { CoreServices } from '../../../core/wiring/createCoreServices';
+import type { ProvisioningServices } from '../services';
 import { revokeAutoApprovals } from '../../policies';
 
 type AnnotatedObject = NewObject & {
@@ -24,7 +24,7 @@ type AnnotatedObject = NewObject & {
  * Uids can't tell the two apart: a restore from a backup changes them as well.
  */
 export function withPipelineInheritance(
-  services: CoreServices,
+  services: ProvisioningServices,
   store: ClusterStore,
   objects: ClusterObjects,
 ): ClusterObjects {

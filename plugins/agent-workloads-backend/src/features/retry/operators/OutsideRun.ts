@@ -32,6 +32,7 @@ import {
 import { getClusterOrThrow } from '../../../core/kube/Clusters';
 import { findKnownConnection } from '../../../core/kube/namespaces/getConnection';
 import type { AttemptRecord } from '../../../core/storage/history/records';
+import type { RetryServices } from '../services';
 
 /** An outside run that an operator wants to repeat. It comes from the archive, because its workload may be gone. */
 export interface OutsideRun extends RepairRequest {
@@ -46,7 +47,7 @@ export interface OutsideRun extends RepairRequest {
 
 /** Undefined unless this is an outside run in a namespace with operators. Throws unless the caller is one of them. */
 export async function findOutsideRun(
-  context: ReadContext,
+  context: ReadContext<RetryServices>,
   ref: WorkloadRef,
 ): Promise<OutsideRun | undefined> {
   const connection = findKnownConnection(context.clusters, ref);
@@ -105,7 +106,7 @@ export function assertOperator(request: RepairRequest): string {
 
 /** What a repetition inherits from all attempts of the run, and from the runs that it repeated. */
 export async function inheritFromRun(
-  { history, repairs }: ReadContext,
+  { history, repairs }: ReadContext<RetryServices>,
   { record, seals }: OutsideRun,
   workflow: Workflow,
 ): Promise<Required<Pick<Repair, 'authors' | 'authorLabels' | 'since'>>> {
@@ -135,7 +136,7 @@ export async function inheritFromRun(
 
 /** The newer runs of the template, which the repetition could undo. */
 export async function findNewerRuns(
-  context: ReadContext,
+  context: ReadContext<RetryServices>,
   run: OutsideRun,
   workflow: Workflow,
 ): ReturnType<typeof previewNewerRuns> {

@@ -15,9 +15,10 @@ import {
   findEarlierResult,
   withRequestName,
 } from './writeRepair';
+import type { RetryServices } from '../services';
 
 export async function previewResubmission(
-  context: ReadContext,
+  context: ReadContext<RetryServices>,
   run: OutsideRun,
 ): Promise<RunAgainPreview> {
   const failed = await run.readWorkflow();
@@ -41,7 +42,7 @@ export async function previewResubmission(
 
 /** Creates a new Workflow with the spec of a failed one, as `argo resubmit` does. Without a key, each attempt runs again only once. */
 export async function resubmitRun(
-  context: ReadContext,
+  context: ReadContext<RetryServices>,
   run: OutsideRun,
   { attempt, changes }: RunAgainRequest,
   idempotencyKey: string | undefined,

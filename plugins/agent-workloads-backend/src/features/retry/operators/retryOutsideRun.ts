@@ -25,6 +25,7 @@ import { planReset, type ResetPlan } from '../planReset';
 import { formatWait } from '../podCleanup';
 import { findNewerRuns, inheritFromRun, type OutsideRun } from './OutsideRun';
 import { toRepairTarget, writeRepair } from './writeRepair';
+import type { RetryServices } from '../services';
 
 /** Argo still writes for a moment after a run has ended. */
 const MAX_TRIES = 3;
@@ -35,7 +36,7 @@ const ALREADY_RETRIED =
 type Plan = ResetPlan & { failed: Workflow };
 
 export async function previewOutsideRetry(
-  context: ReadContext,
+  context: ReadContext<RetryServices>,
   run: OutsideRun,
 ): Promise<RetryPreview> {
   const { attempt } = run.record;
@@ -64,7 +65,7 @@ export async function previewOutsideRetry(
 
 /** Resets a failed outside run, as `argo retry` does. It writes no seal and no suspension, so the Workflow stays the team's own. */
 export async function retryOutsideRun(
-  context: ReadContext,
+  context: ReadContext<RetryServices>,
   run: OutsideRun,
   { attempt }: RetryRequest,
 ): Promise<RequestResult> {
@@ -94,7 +95,7 @@ export async function retryOutsideRun(
 }
 
 async function planOutsideRetry(
-  context: ReadContext,
+  context: ReadContext<RetryServices>,
   run: OutsideRun,
   attempt: number,
 ): Promise<Plan | Error | 'settled'> {
@@ -147,7 +148,7 @@ async function planOutsideRetry(
 }
 
 async function removeReplacedPods(
-  { clock }: ReadContext,
+  { clock }: ReadContext<RetryServices>,
   { store }: OutsideRun,
   { failed, reset }: Plan,
 ): Promise<void> {

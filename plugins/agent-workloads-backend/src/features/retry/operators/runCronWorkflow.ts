@@ -22,7 +22,8 @@ import { buildSubmittedWorkflow } from '../../../core/domain/workload/repairs/bu
 import { getClusterOrThrow } from '../../../core/kube/Clusters';
 import { findKnownConnection } from '../../../core/kube/namespaces/getConnection';
 import { requireNamespace } from '../../../core/kube/namespaces/requireNamespace';
-import type { CallContext } from '../../../core/wiring/createCoreServices';
+import type { CallContext } from '../../../core/api/callers/CallerResolver';
+import type { RetryServices } from '../services';
 import { assertOperator } from './OutsideRun';
 import {
   createRepairWorkflow,
@@ -32,7 +33,7 @@ import {
 
 /** Submits a CronWorkflow's Workflow, as `argo submit --from` does. */
 export async function runCronWorkflow(
-  context: CallContext,
+  context: CallContext<RetryServices>,
   ref: WorkloadRef,
   idempotencyKey: string,
 ): Promise<RequestResult> {
@@ -77,7 +78,12 @@ export async function runCronWorkflow(
 
 /** Why the caller can't run a CronWorkflow now. Undefined if its namespace has no operators. */
 export async function findRunNowRefusals(
-  context: CallContext,
+  context: CallContext<
+    Pick<
+      RetryServices,
+      'callers' | 'clock' | 'clusters' | 'namespacePermissions'
+    >
+  >,
   ref: WorkloadRef,
   cron: CronWorkflow,
 ): Promise<CronWorkflowView['refusals']> {
@@ -93,7 +99,9 @@ export async function findRunNowRefusals(
 
 /** Whether the caller may repair the jobs of a namespace. A job can still be refused. */
 export async function isOperator(
-  context: CallContext,
+  context: CallContext<
+    Pick<RetryServices, 'callers' | 'clusters' | 'namespacePermissions'>
+  >,
   ref: WorkloadRef,
 ): Promise<boolean> {
   const request = await resolveRequest(context, ref, { fresh: false });
@@ -101,7 +109,14 @@ export async function isOperator(
 }
 
 async function resolveRequest(
-  { clusters, callers, credentials, namespacePermissions }: CallContext,
+  {
+    clusters,
+    callers,
+    credentials,
+    namespacePermissions,
+  }: CallContext<
+    Pick<RetryServices, 'callers' | 'clusters' | 'namespacePermissions'>
+  >,
   ref: WorkloadRef,
   { fresh }: { fresh: boolean },
 ): Promise<RepairRequest | undefined> {

@@ -17,7 +17,8 @@ import type { Repair } from '../../../core/domain/workload/repairs/Repair';
 import type { StopTarget } from '../../../core/domain/workload/storedStops';
 import { hasErrorName } from '../../../core/runtime/hasErrorName';
 import type { WorkflowKey } from '../../../core/storage/RepairStore';
-import type { CallContext } from '../../../core/wiring/createCoreServices';
+import type { CallContext } from '../../../core/api/callers/CallerResolver';
+import type { RetryServices } from '../services';
 import { createExternalWorkload, getPipelineName } from '../../externalRuns';
 
 const SUFFIX_LENGTH = 8;
@@ -40,7 +41,7 @@ export function withRequestName(
 
 /** The answer to a request that has already created its Workflow. */
 export async function findEarlierResult(
-  { repairs }: CallContext,
+  { repairs }: CallContext<RetryServices>,
   { store }: RepairRequest,
   { metadata }: Workflow,
 ): Promise<RequestResult | undefined> {
@@ -72,7 +73,7 @@ export function toRepairTarget(
 
 /** Stores the repair, and then creates or replaces its Workflow. `prepare` runs between the two. */
 export async function writeRepair(
-  context: CallContext,
+  context: CallContext<RetryServices>,
   request: RepairRequest,
   { workflow, repair }: { workflow: Workflow; repair: Repair },
   prepare?: () => Promise<void>,
@@ -140,7 +141,7 @@ export async function writeRepair(
 
 /** A run that the cache may not have yet, because it is about to be written or just was. */
 async function findOtherRequest(
-  { repairs, clock }: CallContext,
+  { repairs, clock }: CallContext<RetryServices>,
   { store }: RepairRequest,
   key: WorkflowKey,
   cronWorkflow: string,
@@ -163,7 +164,7 @@ async function findOtherRequest(
 
 /** Creates a Workflow, unless a simultaneous request with the same name was faster. */
 export function createRepairWorkflow(
-  context: CallContext,
+  context: CallContext<RetryServices>,
   request: RepairRequest,
   write: { workflow: Workflow; repair: Repair },
 ): Promise<RequestResult> {

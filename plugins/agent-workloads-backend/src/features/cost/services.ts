@@ -1,0 +1,6 @@
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+
+export type CostServices = Pick<
+  CoreServices,
+  'clock' | 'settings' | 'usageStore'
+>;

@@ -1,0 +1,17 @@
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+
+export type JobServices = Pick<
+  CoreServices,
+  | 'audience'
+  | 'callers'
+  | 'clock'
+  | 'clusters'
+  | 'getSecrets'
+  | 'history'
+  | 'jobs'
+  | 'liveWorkloads'
+  | 'logger'
+  | 'namespacePermissions'
+  | 'notifications'
+  | 'sealer'
+>;

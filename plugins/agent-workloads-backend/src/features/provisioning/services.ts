@@ -1,0 +1,30 @@
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+
+export type ProvisioningServices = Pick<
+  CoreServices,
+  | 'actionsRegistry'
+  | 'approvalsConfig'
+  | 'auditor'
+  | 'auth'
+  | 'callers'
+  | 'catalog'
+  | 'clock'
+  | 'clusterClients'
+  | 'clusters'
+  | 'config'
+  | 'db'
+  | 'execution'
+  | 'gateEvaluations'
+  | 'liveWorkloads'
+  | 'logger'
+  | 'members'
+  | 'namespacePermissions'
+  | 'notifications'
+  | 'permissions'
+  | 'policyChanges'
+  | 'policyHolds'
+  | 'retiredPipelines'
+  | 'sealer'
+  | 'settings'
+  | 'trials'
+>;

@@ -1,0 +1,16 @@
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+
+export type PullRequestServices = Pick<
+  CoreServices,
+  | 'artifactTimeoutMs'
+  | 'clock'
+  | 'config'
+  | 'db'
+  | 'execution'
+  | 'getArtifactStore'
+  | 'history'
+  | 'logger'
+  | 'permissions'
+  | 'scheduler'
+  | 'settings'
+>;

@@ -1,0 +1,32 @@
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+
+export type RestoreServices = Pick<
+  CoreServices,
+  | 'admit'
+  | 'artifactTimeoutMs'
+  | 'autoApprovals'
+  | 'clock'
+  | 'clusterClients'
+  | 'defaultsSources'
+  | 'execution'
+  | 'findLabeledUsers'
+  | 'gateEvaluations'
+  | 'history'
+  | 'jobs'
+  | 'logger'
+  | 'lookUpCreator'
+  | 'members'
+  | 'metrics'
+  | 'objections'
+  | 'policy'
+  | 'policyTimeoutMs'
+  | 'relatedWorkloadSources'
+  | 'repairs'
+  | 'retentionMs'
+  | 'sealer'
+  | 'settings'
+  | 'stops'
+  | 'targets'
+  | 'trials'
+  | 'usage'
+>;

@@ -1,0 +1,28 @@
+import type { CoreServices } from '../../core/wiring/createCoreServices';
+
+export type SetupServices = Pick<
+  CoreServices,
+  | 'approvalsConfig'
+  | 'artifactStores'
+  | 'auth'
+  | 'callers'
+  | 'catalog'
+  | 'clock'
+  | 'clusterClients'
+  | 'clusters'
+  | 'config'
+  | 'db'
+  | 'discovery'
+  | 'execution'
+  | 'logger'
+  | 'members'
+  | 'namespacePermissions'
+  | 'policy'
+  | 'policyHealth'
+  | 'policyHolds'
+  | 'roles'
+  | 'sealer'
+  | 'settings'
+  | 'stops'
+  | 'trials'
+>;
