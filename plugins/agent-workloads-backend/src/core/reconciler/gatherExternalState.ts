@@ -13,7 +13,7 @@ import { openRunFiles } from './runContext';
 import { readSuspension } from '../domain/run/start/suspension';
 import { checkStart } from './checkStart';
 
-/** The archive remembers why steps can't start, so that this outlasts their end, a restart and an older CRD. */
+/** The archive remembers why steps can't start, so that this outlasts their end and a restart. */
 export async function recallStartProblems(
   archive: ArchiveReader,
   observed: ObservedWorkload,
