@@ -463,7 +463,7 @@ spec:
                     The standard Kubernetes conditions of the current attempt. For example, `kubectl wait
                     --for=condition=Succeeded` waits until it has completed. If the run fails, that command waits until
                     its timeout.
-                  maxItems: 7
+                  maxItems: 8
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys: [type]
                   items:

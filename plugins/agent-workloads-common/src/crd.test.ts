@@ -14,6 +14,7 @@ type Schema = {
   items?: Schema;
   maxLength?: number;
   maxItems?: number;
+  'x-kubernetes-list-map-keys'?: string[];
   maxProperties?: number;
   maximum?: number;
   enum?: string[];
@@ -56,7 +57,10 @@ function worst(schema: Schema, bytesPerChar: number, path = ''): number {
     case 'array': {
       if (schema.maxItems === undefined) throw new Error(`${path}: no bound`);
       const item = worst(schema.items ?? {}, bytesPerChar, `${path}[]`);
-      return schema.maxItems * (item + 1) + 2;
+      // The keys of such a list are unique, so an enum limits its length too.
+      const [key = ''] = schema['x-kubernetes-list-map-keys'] ?? [];
+      const keys = schema.items?.properties?.[key]?.enum?.length ?? Infinity;
+      return Math.min(schema.maxItems, keys) * (item + 1) + 2;
     }
     case 'object': {
       let bytes = 2;

@@ -32,4 +32,6 @@ export function readText(
   }
 }
 
-const startsCharacter = (byte: number): boolean => byte < 0x80 || byte > 0xbf;
+function startsCharacter(byte: number): boolean {
+  return byte < 0x80 || byte > 0xbf;
+}

@@ -251,7 +251,7 @@ export const CRD_SCHEMAS = {
                 "observedGeneration": {}
               }
             },
-            "maxItems": 7
+            "maxItems": 8
           },
           "runRequests": {
             "items": {
