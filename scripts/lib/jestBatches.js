@@ -23,6 +23,10 @@ const BACKEND_TEST_UTILS = '@backstage/backend-test-utils';
 const isNeeded = file =>
   !IS_EXHAUSTIVE || fs.readFileSync(file, 'utf8').includes(EXHAUSTIVE_TAG);
 
+/** A mock can't replace a module that another file of the batch has loaded, so such a file runs alone. */
+const mocksModules = file =>
+  /^jest\.mock\(/m.test(fs.readFileSync(file, 'utf8'));
+
 function splitEvenly(files) {
   const count = Math.ceil(files.length / MAX_FILES_PER_BATCH);
   const size = Math.ceil(files.length / count);
@@ -55,7 +59,11 @@ function batchProject(project) {
   const dir = join(BATCHES_DIR, basename(packageDir));
   fs.rmSync(dir, { recursive: true, force: true });
   fs.mkdirSync(dir, { recursive: true });
-  splitEvenly(files).forEach((batch, index) =>
+  const batches = [
+    ...splitEvenly(files.filter(file => !mocksModules(file))),
+    ...files.filter(mocksModules).map(file => [file]),
+  ];
+  batches.forEach((batch, index) =>
     fs.writeFileSync(
       join(dir, `${index + 1}.test.js`),
       renderBatch(batch, preloads),

@@ -179,6 +179,7 @@ export function listSlowingRuns(
       state,
       message: state === 'Failed' ? 'main ran out of memory' : undefined,
       createdAt: startedAt,
+      beganAt: startedAt,
       startedAt,
       finishedAt: new Date(Date.parse(startedAt) + ms).toISOString(),
       gates: [],

@@ -2825,6 +2825,7 @@ export const spec = {
                       "state": "Running",
                       "attempt": 1,
                       "createdAt": "2026-12-01T09:00:00Z",
+                      "beganAt": "2026-12-01T09:00:00Z",
                       "gates": [],
                       "archived": false
                     }

@@ -764,6 +764,7 @@ paths:
                     state: Running
                     attempt: 1
                     createdAt: '2026-12-01T09:00:00Z'
+                    beganAt: '2026-12-01T09:00:00Z'
                     gates: []
                     archived: false
                 total: 1

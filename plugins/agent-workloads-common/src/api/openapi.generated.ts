@@ -7020,6 +7020,7 @@ export interface operations {
                      *           "state": "Running",
                      *           "attempt": 1,
                      *           "createdAt": "2026-12-01T09:00:00Z",
+                     *           "beganAt": "2026-12-01T09:00:00Z",
                      *           "gates": [],
                      *           "archived": false
                      *         }

@@ -205,7 +205,7 @@ it('links to a line of one attempt, try and container', async () => {
   expect(view.getByRole('link', { current: true })).toHaveAttribute(
     'href',
     expect.stringMatching(
-      /\/logs\?node=dom&try=first&container=wait&attempt=1&line=3$/,
+      /\/overview\?node=dom&try=first&container=wait&attempt=1&line=3$/,
     ),
   );
   expect(read.mock.calls).toEqual([
