@@ -20,6 +20,7 @@ export function listJobRuns(now: number): WorkloadDetail[] {
       uid: name,
       objective: name,
       createdAt,
+      beganAt: createdAt,
       external: { workflowName: name },
       attempts: [attempt],
       gates: [],
