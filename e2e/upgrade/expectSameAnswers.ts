@@ -112,8 +112,8 @@ const updated = (file: string, answer: unknown) =>
         .replace('that visits a site', 'with a target URL');
       return { ...value, title };
     }
-    // The template of environments is newer than that of any release.
-    if (key === 'outdated' && value[0]?.type === 'value')
+    // The templates of environments and pipelines are newer than those of any release.
+    if (['outdated', 'reasons'].includes(key) && value[0]?.type === 'value')
       return [{ type: 'template' }, ...value];
     // One run of this recording is held back by Argo, and 0.7.0 counted it as running.
     if (file === '964efdf1.tar.br' && value?.counts?.running === 4)

@@ -145,6 +145,7 @@ export function readRun(
   context: {
     kind: RunKind;
     connection?: Connection;
+    environment?: Readonly<Record<string, string>>;
     attempt?: number;
     pauses?: Pauses;
   },

@@ -49,6 +49,7 @@ export async function observeRun(
     readRun(found.workflow, { ...workload, spec }, template, {
       kind,
       connection,
+      environment: environment?.data,
       attempt: external?.attempt,
       pauses,
     });

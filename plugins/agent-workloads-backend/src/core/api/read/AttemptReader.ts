@@ -254,6 +254,7 @@ function buildLiveAttempt(
     prefix,
     request,
     connection,
+    environment,
     attempt,
     gates: status?.gates,
     pauses: record?.pauses,

@@ -1,6 +1,7 @@
 import { aWorkflow } from '../../../testUtils';
 import type { ArgoNode, ArgoTemplate, Workflow } from '../argo/types';
 import { describeEndingSteps } from './describeStepFailures';
+import { computeImagesDigest, IMAGES_ANNOTATION } from './environmentImages';
 import { readWorkflow } from './readWorkflow';
 import { RUN_KINDS } from './runKind';
 
@@ -123,6 +124,48 @@ it('shows the image that a run was launched with', () => {
     prefix: '',
   });
   expect(run.graph[0]?.pod?.containers[0]?.image).toBe('agent:1');
+});
+
+it("shows the image of a run from 0.8.0 only while it is still the environment's", () => {
+  const environment = { agent_image: 'agent:1', bucket: 'one' };
+  const base = aWorkflow();
+  const ref = { name: 'agent-workloads-environment', key: 'agent_image' };
+  const image = '{{workflow.parameters.agent_image}}';
+  const annotations = { [IMAGES_ANNOTATION]: computeImagesDigest(environment) };
+  const workflow: Workflow = {
+    ...base,
+    metadata: { ...base.metadata, name: 'job', annotations },
+    spec: {
+      entrypoint: 'main',
+      arguments: {
+        parameters: [
+          { name: 'agent_image', valueFrom: { configMapKeyRef: ref } },
+        ],
+      },
+      templates: [{ name: 'main', container: { image } }],
+    },
+    status: {
+      phase: 'Running',
+      nodes: {
+        job: {
+          id: 'job',
+          name: 'job',
+          displayName: 'job',
+          templateName: 'main',
+          type: 'Pod',
+          phase: 'Running',
+        },
+      },
+    },
+  };
+  const readImage = (change: object) =>
+    readWorkflow(workflow, {
+      kind: RUN_KINDS.environment,
+      prefix: '',
+      environment: { ...environment, ...change },
+    }).graph[0]?.pod?.containers[0]?.image;
+  expect(readImage({ bucket: 'two' })).toBe('agent:1');
+  expect(readImage({ agent_image: 'agent:2' })).toBe(image);
 });
 
 it('names the pod of each try', () => {

@@ -4,6 +4,7 @@ import { locateNode } from '../argo/nodes/locateNode';
 import { listPodContainers } from '../argo/pods/listPodContainers';
 import { findNodeTemplate } from '../argo/templates/resolveTemplate';
 import type { ArgoNode, ArgoParameter, Workflow } from '../argo/types';
+import { withEnvironmentImages } from './environmentImages';
 import { listRunPods, POD_NAME_FORMAT_ANNOTATION } from './stepLog';
 
 const PARAMETER = /\{\{\s*(inputs|workflow)\.parameters\.([-\w]+)\s*\}\}/g;
@@ -13,11 +14,14 @@ export function addStepPods(
   views: readonly NodeView[],
   workflow: Workflow,
   nodes: Readonly<Record<string, ArgoNode>>,
+  environment?: Readonly<Record<string, string>>,
 ): NodeView[] {
   const { name: workflowName, annotations } = workflow.metadata;
   const spec = getEffectiveSpec(workflow);
-  const globals = [workflow.spec, spec].flatMap(
-    each => each.arguments?.parameters ?? [],
+  const globals = withEnvironmentImages(
+    [workflow.spec, spec].flatMap(each => each.arguments?.parameters ?? []),
+    workflow,
+    environment,
   );
   const runPods = listRunPods({
     nodes: [...views],

@@ -27,9 +27,10 @@ export function readRunSteps(
     nodes: Readonly<Record<string, ArgoNode>>;
     plan: PlannedStep[];
     suspends: ReadonlyMap<string, SuspendDetails>;
+    environment?: Readonly<Record<string, string>>;
   },
 ): RunSteps {
-  const { kind, nodes, plan, suspends } = run;
+  const { kind, nodes, plan, suspends, environment } = run;
   const options = { workflowName: workflow.metadata.name, nodes, plan };
   const steps = buildStepGraph(options);
   const linkedSteps = correctStepGraph(steps, {
@@ -37,10 +38,12 @@ export function readRunSteps(
     linksExitHandler: !kind.hasFixedSteps,
   });
   const titledSteps = addStepTitles(linkedSteps, workflow, nodes);
-  const graph = addStepPods(titledSteps, workflow, nodes).map(step => {
-    const suspend = suspends.get(step.id);
-    return suspend ? { ...step, suspend } : step;
-  });
+  const graph = addStepPods(titledSteps, workflow, nodes, environment).map(
+    step => {
+      const suspend = suspends.get(step.id);
+      return suspend ? { ...step, suspend } : step;
+    },
+  );
   const findNodes = (views: ReadonlyArray<{ id: string }>) =>
     views.flatMap(({ id }) => nodes[id] ?? []);
   return {

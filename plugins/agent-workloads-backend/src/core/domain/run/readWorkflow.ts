@@ -62,6 +62,8 @@ export function readWorkflow(
     prefix: string;
     request?: RequestKey;
     connection?: Connection;
+    /** Data of the environment's ConfigMap. */
+    environment?: Readonly<Record<string, string>>;
     /** The gate records of its workload. */
     gates?: readonly WorkloadGate[];
     pauses?: Pauses;
@@ -112,6 +114,7 @@ export function readWorkflow(
     nodes: ownNodes,
     plan,
     suspends,
+    environment: context.environment,
   });
   const stepArtifacts = listRunArtifacts(workflow, stepNodes, context);
   // Argo copies only the outputs of the last try to the step.
