@@ -71,6 +71,8 @@ it('only stops runs while a CRD is outdated, and goes on once it is applied', as
     await untilPhase(name, 'Suspended');
   }
   await renameField('doubt', 'other');
+  // Every status has this field, and a stop must end the run without it.
+  await renameField('argoPhase', 'unknown');
   await launch('late');
 
   const [gate] = (await read('voted'))?.status?.gates ?? [];
@@ -79,9 +81,14 @@ it('only stops runs while a CRD is outdated, and goes on once it is applied', as
       ref('voted'),
       gate?.nodeId ?? '',
       { decision: 'claim', evidenceDigest: gate?.evidenceDigest ?? '' },
-      { ...GRACE, idempotencyKey: 'claim' },
+      { ...GRACE, idempotencyKey: 'grace-claims' },
     );
   await expect(vote()).rejects.toThrow(COMMAND);
+  expect(await api.getWorkload(ref('voted'), GRACE)).toMatchObject({
+    gates: [{ waitingForMe: true }],
+    gateHistory: [{ viewer: { mayDecide: false } }],
+    writeProblem: expect.stringContaining(COMMAND),
+  });
 
   await api.stopRun(ref('stopped'), { attempt: 1, strategy: 'Stop' }, GRACE);
   await untilPhase('stopped', 'Failed');
@@ -91,6 +98,7 @@ it('only stops runs while a CRD is outdated, and goes on once it is applied', as
   expect((await read('late'))?.status).toBeUndefined();
 
   await renameField('other', 'doubt');
+  await renameField('unknown', 'argoPhase');
   await untilPhase('late', 'Suspended');
   await vote();
   expect((await read('voted'))?.status?.gates?.[0]?.decisions).toHaveLength(1);

@@ -1,5 +1,6 @@
 import Skeleton from '@material-ui/lab/Skeleton';
 import { useSearchParams } from 'react-router-dom';
+import { ClusterWriteNotice } from '../list/ClusterNotice';
 import { Await } from '../shared/components/Await';
 import { GapNotice } from '../shared/components/GapNotice';
 import { EmptyState } from '../shared/components/EmptyState';
@@ -33,6 +34,7 @@ export const LaunchPage = () => {
             : { to: links.workloads(), label: t('launch.back') }
         }
       />
+      <ClusterWriteNotice />
       <Await
         query={useLaunchData(
           source,

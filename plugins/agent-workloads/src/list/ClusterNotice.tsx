@@ -18,8 +18,28 @@ export const ClusterNotice = () => (
   </>
 );
 
+/** Lists only the clusters that the portal can't write to. */
+export const ClusterWriteNotice = () => (
+  <>
+    {useClusters().data?.map(cluster => (
+      <WriteProblem key={cluster.name} cluster={cluster} />
+    ))}
+  </>
+);
+
+function WriteProblem(props: { cluster: ClusterView }) {
+  const { name, writeProblem } = props.cluster;
+  const t = useText();
+  if (!writeProblem) return null;
+  return (
+    <SetupNotice severity="error" title={t('list.clusterReadOnly', { name })}>
+      <RefText text={writeProblem} />
+    </SetupNotice>
+  );
+}
+
 function ClusterProblems(props: { cluster: ClusterView }) {
-  const { name, healthy, message, problems = [], writeProblem } = props.cluster;
+  const { name, healthy, message, problems = [] } = props.cluster;
   const skipped = props.cluster.skippedRuns?.map(({ namespace }) => namespace);
   const t = useText();
   return (
@@ -32,14 +52,7 @@ function ClusterProblems(props: { cluster: ClusterView }) {
           {t('list.skippedText')}
         </SetupNotice>
       )}
-      {writeProblem && (
-        <SetupNotice
-          severity="error"
-          title={t('list.clusterReadOnly', { name })}
-        >
-          <RefText text={writeProblem} />
-        </SetupNotice>
-      )}
+      <WriteProblem cluster={props.cluster} />
       {healthy ? (
         <GapNotice title={t('list.clusterGaps', { name })} gaps={problems} />
       ) : (

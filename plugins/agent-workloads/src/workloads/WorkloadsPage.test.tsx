@@ -225,18 +225,21 @@ describe('WorkloadsPage', () => {
     expect(screen.getByText('connect ECONNREFUSED')).toBeInTheDocument();
   });
 
-  it('says that another portal runs the workloads of a cluster', async () => {
-    const writeProblem = 'Another portal holds it: http://a.example';
-    await renderPages('', {
-      clusters: [
-        { name: 'shared', namespaces: [], healthy: true, writeProblem },
-      ],
-    });
-    expect(
-      await screen.findByText(/Can’t start runs in cluster “shared”/),
-    ).toBeInTheDocument();
-    expect(screen.getByText(writeProblem)).toBeInTheDocument();
-  });
+  it.each(['', '/launch'])(
+    'says on the page "%s" that another portal runs the workloads of a cluster',
+    async page => {
+      const writeProblem = 'Another portal holds it: http://a.example';
+      await renderPages(page, {
+        clusters: [
+          { name: 'shared', namespaces: [], healthy: true, writeProblem },
+        ],
+      });
+      expect(
+        await screen.findByText(/Can’t start runs in cluster “shared”/),
+      ).toBeInTheDocument();
+      expect(screen.getByText(writeProblem)).toBeInTheDocument();
+    },
+  );
 
   it('offers to repeat a search in the archive', async () => {
     const { api } = await renderPages('?q=no-such-run', { workloads: [] });

@@ -31,7 +31,7 @@ export async function checkCrds(options: {
           },
     );
   try {
-    const gaps = await listSchemaGaps(apiFetch);
+    const gaps = (await listSchemaGaps(apiFetch)).map(({ path }) => path);
     if (gaps.length > 0)
       problems.push({
         what: `The CRDs are missing, or older than this backend. The cluster lacks ${formatGaps(gaps)}.`,

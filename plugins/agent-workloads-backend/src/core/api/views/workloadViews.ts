@@ -152,9 +152,14 @@ function findWriteProblem({
 }: WorkloadSnapshot): string | undefined {
   if (isFinalPhase(status.phase)) return undefined;
   return store
-    ? (findWriteRefusal(store, resource.namespace)?.message ??
-        store.manifestProblem)
+    ? findWriteRefusal(store, resource.namespace)?.message
     : unfollowedReason;
+}
+
+/** Also outdated manifests. Their gates stay in the approvers' inbox, because the deadlines don't pause. */
+function findDecisionProblem(snapshot: WorkloadSnapshot): string | undefined {
+  if (isFinalPhase(snapshot.status.phase)) return undefined;
+  return findWriteProblem(snapshot) ?? snapshot.store?.manifestProblem;
 }
 
 /** Ends with "…" if it is shortened. */
@@ -184,7 +189,7 @@ export function toWorkloadDetail(
       ),
     })),
     attempts,
-    writeProblem: findWriteProblem(snapshot),
+    writeProblem: findDecisionProblem(snapshot),
     gateHistory: buildGateHistory(snapshot, context).map(gate =>
       redactGate(gate, disclosure),
     ),
@@ -252,7 +257,7 @@ function buildGateHistory(
   const gateContext = {
     viewer: toGateViewer(context.caller, snapshot.resource, snapshot.authors),
     now: context.now,
-    writeProblem: findWriteProblem(snapshot),
+    writeProblem: findDecisionProblem(snapshot),
     stopping: snapshot.stopping,
   };
   return snapshot

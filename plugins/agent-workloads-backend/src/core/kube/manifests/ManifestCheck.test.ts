@@ -127,6 +127,23 @@ it('lets stops pass, and has the API server refuse one that would lose a field',
   await expect(check.guard(status)).rejects.toThrow('older than the backend');
 });
 
+it('leaves the derived fields that the CRD lacks out of a stop, but no sealed one', async () => {
+  const { cluster, check, start } = aCheck();
+  cluster.schema = aServedSchema(json =>
+    json.replace(/"(messageKinds|stopRequest)":/g, '"old$1":'),
+  );
+  await start();
+  const kept = { phase: 'Failed', stopRequest: { by: 'ada' } };
+  const { body, query } = await check.guard({
+    method: 'PUT',
+    path: '/agentworkloads/a/status',
+    body: { kind: 'AgentWorkload', status: { ...kept, messageKinds: [] } },
+    isStop: true,
+  });
+  expect(body).toEqual({ kind: 'AgentWorkload', status: kept });
+  expect(query).toEqual({ fieldValidation: 'Strict' });
+});
+
 it('recovers by itself, and notices older CRDs later', async () => {
   const { cluster, check, start, wait, onRecovered, logger } = aCheck();
   cluster.schema = aServedSchema(withoutDoubt);

@@ -6,7 +6,8 @@ import type { Clock } from '../../runtime/Clock';
 import type { ApiServerFetch } from '../ApiServerFetch';
 import type { KubeRequest } from '../KubeHttp';
 import { listRoleGaps } from './listRoleGaps';
-import { listSchemaGaps } from './listSchemaGaps';
+import { listSchemaGaps, type SchemaGap } from './listSchemaGaps';
+import { toStrictStop } from './toStrictStop';
 
 interface Options {
   cluster: string;
@@ -35,6 +36,7 @@ export class ManifestCheck {
   readonly #currentGroups = new Set<string>();
   readonly #seenGroups = new Set<string>();
   #isKnown = false;
+  #schemaGaps: SchemaGap[] = [];
   #problem: string | undefined;
   #running: Promise<void> | undefined;
   /** Set from `start` to `stop`. */
@@ -69,12 +71,12 @@ export class ManifestCheck {
     void Promise.resolve(this.#running).then(() => this.#check());
   }
 
-  /** Returns the write to send, or rejects. A stop passes, but the API server then refuses it rather than drop a field. */
+  /** Returns the write to send, or rejects. */
   async guard(request: KubeRequest): Promise<KubeRequest> {
     const { method, path, query, isStop } = request;
     if (this.#isKnown && !this.#problem) return request;
     if (isStop && method === 'PUT')
-      return { ...request, query: { ...query, fieldValidation: 'Strict' } };
+      return toStrictStop(request, this.#schemaGaps);
     const losesNothing =
       method === 'DELETE' || query?.dryRun || ALWAYS_WRITABLE.test(path);
     if (isStop || losesNothing) return request;
@@ -118,8 +120,9 @@ export class ManifestCheck {
 
   async #listGaps(): Promise<string[]> {
     const { apiFetch } = this.#options;
-    const schemaGaps = await listSchemaGaps(apiFetch);
-    if (schemaGaps.length > 0 || !this.#scope) return schemaGaps;
+    this.#schemaGaps = await listSchemaGaps(apiFetch);
+    if (this.#schemaGaps.length > 0 || !this.#scope)
+      return this.#schemaGaps.map(({ path }) => path);
     const { listNamespaces, connections } = this.#scope;
     const groups = Map.groupBy(listNamespaces(), name =>
       toGroup(connections.get(name)),

@@ -4,14 +4,20 @@ import { CRD_SCHEMAS } from './schemas.generated';
 
 const LIMITS = ['maxLength', 'maxItems', 'maxProperties', 'maximum'] as const;
 
-/** The kinds and fields of this version that the cluster would drop or refuse. Rejects if the cluster doesn't tell. */
+/** A kind or field of this version that the cluster would drop, or of which it would refuse some values. */
+export interface SchemaGap {
+  path: string;
+  isMissing: boolean;
+}
+
+/** Rejects if the cluster doesn't tell its schemas. */
 export async function listSchemaGaps(
   apiFetch: ApiServerFetch,
-): Promise<string[]> {
+): Promise<SchemaGap[]> {
   const path = `/openapi/v3/apis/${API_VERSION}`;
   const { status, body } = await apiFetch('GET', path);
   const served = Object.values(body?.components?.schemas ?? {});
-  const gaps: string[] = [];
+  const gaps: SchemaGap[] = [];
   for (const [kind, needed] of Object.entries(CRD_SCHEMAS)) {
     const schema = served.find(each =>
       each['x-kubernetes-group-version-kind']?.some(of => of.kind === kind),
@@ -40,9 +46,10 @@ function compareSchemas(
   needed: Schema | undefined,
   served: Schema | undefined,
   path: string,
-): string[] {
+): SchemaGap[] {
   if (!needed) return [];
-  if (!served || acceptsFewerValues(needed, served)) return [path];
+  if (!served || acceptsFewerValues(needed, served))
+    return [{ path, isMissing: !served }];
   return [
     ...Object.entries(needed.properties ?? {}).flatMap(([key, field]) =>
       compareSchemas(field, served.properties?.[key], `${path}.${key}`),
