@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { KubeConfig } from '@kubernetes/client-node';
 import { afterAll } from 'vitest';
 import { EmbeddedCluster } from '../EmbeddedCluster';
+import { installCrds } from '../kubernetes/TestCluster';
 import { KubeHttp } from './backend';
 import { connect } from './connect';
 import { describeGateResolver } from './describeGateResolver';
@@ -33,6 +34,7 @@ describeGateResolver(
     const path = await kubeconfigFile();
     const config = new KubeConfig();
     config.loadFromFile(path);
+    await installCrds(config);
     const admin = new KubeHttp(() => config);
     await admin.request({
       method: 'POST',

@@ -1,16 +1,15 @@
-import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { KubeConfig } from '@kubernetes/client-node';
-import { parse } from 'yaml';
 import { EmbeddedCluster, type EmbeddedOptions } from '../EmbeddedCluster';
+import { installCrds } from '../kubernetes/TestCluster';
 import { type Clock, KubeHttp, type TestBackendOptions } from './backend';
 import { connect } from './connect';
 import type { PortalTarget } from './PortalTarget';
 import { startOperator } from './startOperator';
 
 const NAMESPACE = 'control';
-const CRDS = join(__dirname, '../../../plugins/agent-workloads-common/crds');
 
 /** Starts an embedded cluster, and a portal that reconciles one empty namespace of it. */
 export async function openEmbeddedPortal(
@@ -26,12 +25,7 @@ export async function openEmbeddedPortal(
   const admin = new KubeHttp(() => config);
   const create = (at: string, body: object) =>
     admin.request({ method: 'POST', path: at, body });
-  for (const name of await readdir(CRDS))
-    if (name !== 'kustomization.yaml')
-      await create(
-        '/apis/apiextensions.k8s.io/v1/customresourcedefinitions',
-        parse(await readFile(join(CRDS, name), 'utf8')),
-      );
+  await installCrds(config);
   await create('/api/v1/namespaces', { metadata: { name: NAMESPACE } });
   const connection = connect(
     { access: { kind: 'kubeconfig', path } },

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
@@ -16,10 +16,7 @@ import {
 } from '@kubernetes/client-node';
 import { RawApi } from './RawApi';
 
-const CRD = join(
-  __dirname,
-  '../../../plugins/agent-workloads-common/crds/agentworkloads.agent-workloads.io.yaml',
-);
+const CRDS = join(__dirname, '../../../plugins/agent-workloads-common/crds');
 
 /** The fields of a custom resource that the tests read. */
 export interface Custom {
@@ -143,12 +140,12 @@ export class TestCluster {
     this.raw = new RawApi(config);
   }
 
-  /** Installs the CRD and creates the namespace. */
+  /** Installs the CRDs and creates the namespace. */
   static async open(kubeconfig: string): Promise<TestCluster> {
     const config = new KubeConfig();
     config.loadFromString(kubeconfig);
     const cluster = new TestCluster(config);
-    await cluster.installDefinition();
+    await installCrds(config);
     const body = { metadata: { name: cluster.namespace } };
     await cluster.core.createNamespace({ body });
     return cluster;
@@ -205,11 +202,15 @@ export class TestCluster {
       AS_JSON_PATCH,
     );
   }
+}
 
-  private async installDefinition(): Promise<void> {
-    const api = this.config.makeApiClient(ApiextensionsV1Api);
+/** The backend writes nothing to a cluster that lacks one of them. */
+export async function installCrds(config: KubeConfig): Promise<void> {
+  const api = config.makeApiClient(ApiextensionsV1Api);
+  for (const file of readdirSync(CRDS)) {
+    if (file === 'kustomization.yaml') continue;
     const body = loadYaml<V1CustomResourceDefinition>(
-      readFileSync(CRD, 'utf8'),
+      readFileSync(join(CRDS, file), 'utf8'),
     );
     await api.createCustomResourceDefinition({ body }).catch(error => {
       if (!(error instanceof ApiException && error.code === 409)) throw error;
