@@ -29,6 +29,17 @@ export interface TargetProgress extends TargetStatus {
 export const listUids = ({ target, run }: TargetStatus): string[] =>
   [target.uid, run?.uid, target.otherUids].flatMap(uid => uid ?? []);
 
+type ReaderServices = Pick<
+  BatchServices,
+  | 'clock'
+  | 'clusters'
+  | 'db'
+  | 'history'
+  | 'liveWorkloads'
+  | 'sealer'
+  | 'settings'
+>;
+
 /** A workload that is still missing from a healthy cache after this long was deleted. */
 const MAX_CACHE_LAG_MS = 30_000;
 
@@ -36,29 +47,9 @@ const MAX_CACHE_LAG_MS = 30_000;
 export class BatchReader {
   readonly store: BatchStore;
   readonly #pullRequests: PullRequestStore;
-  readonly #services: Pick<
-    BatchServices,
-    | 'clock'
-    | 'clusters'
-    | 'db'
-    | 'history'
-    | 'liveWorkloads'
-    | 'sealer'
-    | 'settings'
-  >;
+  readonly #services: ReaderServices;
 
-  constructor(
-    services: Pick<
-      BatchServices,
-      | 'clock'
-      | 'clusters'
-      | 'db'
-      | 'history'
-      | 'liveWorkloads'
-      | 'sealer'
-      | 'settings'
-    >,
-  ) {
+  constructor(services: ReaderServices) {
     this.store = new BatchStore(services.db);
     this.#pullRequests = new PullRequestStore(services);
     this.#services = services;
