@@ -393,7 +393,7 @@ export const PAGES: Shown[] = [
   {
     name: 'events',
     ...asRita,
-    path: own(`${pathOf(RUNS.blocked)}/events`),
+    path: own(`${pathOf(RUNS.blocked)}/details`),
     says: /^Attempt 1: /,
   },
   {
@@ -411,7 +411,8 @@ export const PAGES: Shown[] = [
   {
     name: 'yaml',
     ...asRita,
-    path: own(`${pathOf(RUNS.completed)}/yaml`),
+    path: own(`${pathOf(RUNS.completed)}/details`),
+    act: page => page.getByRole('heading', { name: 'YAML' }).click(),
     says: 'AgentWorkload',
   },
   {
