@@ -1287,9 +1287,10 @@ paths:
     get:
       operationId: listJobs
       tags: [Schedules]
-      summary: List scheduled jobs
-      description: Returns the schedules and CronWorkflows that the caller may read, each with its state. Those that start no runs come first, then those that are stuck or failing. Each group is sorted by name.
+      summary: List jobs
+      description: Returns the schedules and CronWorkflows that the caller may read, each with its state. Those that start no runs come first, then those that are stuck or failing, and then those with missing times. Each group is sorted by name.
       parameters:
+        - { name: includeTemplates, in: query, allowReserved: true, description: 'If true, also returns the jobs without a schedule, whose runs start by events or with `argo submit`.', schema: { type: boolean, default: false } }
         - { name: pipeline, in: query, allowReserved: true, description: Returns only results for the pipeline with this name., schema: { type: string, maxLength: 253 } }
         - { name: cluster, in: query, allowReserved: true, description: Returns only results from the cluster with this name., schema: { type: string, maxLength: 63 } }
         - { name: namespace, in: query, allowReserved: true, description: Returns only results from this Kubernetes namespace., schema: { type: string, maxLength: 63 } }
@@ -1306,8 +1307,8 @@ paths:
     parameters:
       - *cluster
       - *namespace
-      - { name: kind, in: path, required: true, description: What starts the job's runs., schema: { $ref: '#/components/schemas/JobKind' } }
-      - { name: name, in: path, required: true, description: "The name of the CronWorkflow or schedule, or the pipeline name of a template's runs.", schema: { type: string, maxLength: 253 } }
+      - &jobKind { name: kind, in: path, required: true, description: What starts the job's runs., schema: { $ref: '#/components/schemas/JobKind' } }
+      - &jobName { name: name, in: path, required: true, description: "The name of the CronWorkflow or schedule, or the pipeline name of a template's runs.", schema: { type: string, maxLength: 253 } }
     get:
       operationId: getJob
       tags: [Schedules]
@@ -1317,6 +1318,34 @@ paths:
         '200':
           description: The job, with its state and next times.
           content: { application/json: { schema: { $ref: '#/components/schemas/Job' } } }
+        default: { $ref: '#/components/responses/Error' }
+
+  /jobs/{cluster}/{namespace}/{kind}/{name}/times:
+    parameters: [*cluster, *namespace, *jobKind, *jobName]
+    get:
+      operationId: listJobTimes
+      tags: [Schedules]
+      summary: List a job's scheduled times
+      description: Returns the past times of a job's schedule, and what became of each. Results are kept for 100 days. Returns 400 if the range has more than 1,000 times.
+      parameters:
+        - { name: from, in: query, allowReserved: true, description: "The start of the range, inclusive. By default, it is 30 days ago, and the times before the job's creation are left out unless they have a run.", schema: { type: string, format: date-time } }
+        - { name: until, in: query, allowReserved: true, description: 'The end of the range, inclusive. By default, it is now.', schema: { type: string, format: date-time } }
+      responses:
+        '200':
+          description: The times in the range.
+          content: { application/json: { schema: { $ref: '#/components/schemas/JobTimeList' } } }
+        default: { $ref: '#/components/responses/Error' }
+
+  /jobs/{cluster}/{namespace}/{kind}/{name}/dismissals:
+    parameters: [*cluster, *namespace, *jobKind, *jobName]
+    post:
+      operationId: dismissJobFailures
+      tags: [Schedules]
+      summary: Dismiss missing times or failed runs
+      description: Marks work that wasn't done as no longer needed. The caller must be among the namespace's `operators`, or for a schedule somebody who may run it.
+      requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/JobDismissal' } } } }
+      responses:
+        '200': { $ref: '#/components/responses/Requested' }
         default: { $ref: '#/components/responses/Error' }
 
   /cron-workflows:
@@ -3995,14 +4024,14 @@ components:
       description: |
         Whether a job works. Its owner is notified of the first four.
         - `CannotStart`: its definition or Argo prevents its runs.
-        - `Overdue`: scheduled times have passed without a run.
+        - `Overdue`: its latest scheduled time has passed without a run. If its times are less than an hour apart, two must have.
         - `Stuck`: a run takes far longer than usual.
-        - `Failing`: its last run failed, or has been blocked for 15 minutes. A template also stays failing for a day after a failure, unless a run that a person started succeeds.
+        - `Failing`: the run of its latest scheduled time failed, or has been blocked for 15 minutes. A template is failing after its last run failed, and for a day after any failure that is neither dismissed nor repaired by a success with the same values.
         - `Suspended`: somebody paused it.
-        - `Stopped`: its `stopStrategy` has applied.
+        - `Stopped`: its `stopStrategy` has applied after a success.
         - `NotChecked`: the backend can't tell, or doesn't record its runs.
         - `NoResult`: it has no known run, or its last run didn't succeed but counts as no failure, such as one that was rejected.
-        - `Healthy`: its last run succeeded, and none of the above applies.
+        - `Healthy`: the run of its latest scheduled time succeeded, and none of the above applies. Earlier times can still be missing.
       enum: [CannotStart, Overdue, Stuck, Failing, Suspended, Stopped, NotChecked, NoResult, Healthy]
 
     Job:
@@ -4025,7 +4054,7 @@ components:
             kind: { type: string, enum: [WorkflowTemplate, ClusterWorkflowTemplate], description: Whether the pipeline is a namespaced or a cluster-wide Argo template. }
             title: { type: string, description: "The pipeline's display name, if it has one." }
         state: { $ref: '#/components/schemas/JobState' }
-        message: { type: string, description: "Why it isn't healthy, as text for display. Argo's own error is masked, and needs `agentworkload.artifact.read`." }
+        message: { type: string, description: "Why it isn't healthy, or which steps of its successful run failed, as text for display. Argo's own error is masked, and needs `agentworkload.artifact.read`." }
         run: { type: string, description: The name of the workload that `message` is about. }
         schedules: { type: array, items: { type: string }, description: The cron expressions at whose times it starts a run. Empty for a template. }
         timeZone: { type: string, description: "The time zone of `schedules`. If a CronWorkflow has none, Argo uses that of its controller, and `nextRuns` assumes UTC." }
@@ -4034,6 +4063,24 @@ components:
         isExcluded: { type: boolean, description: "True if the connected namespace's `excludedRuns` matches it, so only its runs that reach a gate are recorded." }
         nextRuns: { type: array, items: { type: string, format: date-time }, description: "The next scheduled time, or up to five for a single job. Empty while it is suspended or stopped. Absent if the backend can't tell, as with `@every` or an invalid expression." }
         running: { type: integer, description: The number of its runs that haven't ended. }
+        missingCount: { type: integer, description: "How many scheduled times of the last 30 days are `Failed`, `Stopped` or `Missed`. For a template, how many `unrepairedRuns` it has. Absent if there are none." }
+        isDaily: { type: boolean, description: True if its schedule has at most one time a day. }
+        unrepairedRuns:
+          type: array
+          description: "Up to 100 failed runs of a template that are neither repaired nor dismissed, newest first. Omitted in lists."
+          items:
+            type: object
+            required: [name, finishedAt]
+            properties:
+              name: { type: string, description: The name of the run's workload. }
+              finishedAt: { type: string, format: date-time, description: When the run failed. }
+        refusals:
+          type: object
+          description: Why the caller can't act on the job, as text for display. An operation without a reason is allowed, although an emergency stop still refuses a run.
+          properties:
+            run: { type: string, description: "Why the caller can't run it now." }
+            activeRun: { type: string, description: "The name of the active workload beside which its `Forbid` or `Replace` allows no run." }
+            dismiss: { type: string, description: "Why the caller can't dismiss its missing times or failed runs. Omitted in lists." }
         lastRuns: &lastRuns
           type: array
           description: Up to five finished runs, most recently started first.
@@ -4048,9 +4095,45 @@ components:
               createdAt: { type: string, format: date-time, description: When the run was created. }
               beganAt: { type: string, format: date-time, description: When its latest attempt began. }
 
+    JobTime:
+      type: object
+      description: One scheduled time of a job, and what became of it.
+      required: [time, state]
+      properties:
+        time: { type: string, format: date-time, description: 'The scheduled time, in UTC.' }
+        state:
+          type: string
+          description: |
+            `Failed`, `Stopped` and `Missed` count as missing.
+            - `Succeeded`, `Failed`: how its last run ended.
+            - `Running`: it has a run that hasn't ended.
+            - `Stopped`: its run was stopped, replaced or expired.
+            - `Missed`: it should have had a run, and none is known.
+            - `Dismissed`: somebody dismissed it, or rejected its run.
+            - `NoRun`: no run is known, and none was due, as during a suspension or before the backend knew the job.
+          enum: [Succeeded, Running, Failed, Stopped, Missed, Dismissed, NoRun]
+        run: { type: string, description: "The name of its last run's workload, which History may no longer have." }
+        dismissedBy: { type: string, description: The entity ref of the user who dismissed it. }
+
+    JobTimeList:
+      type: object
+      description: The scheduled times of a job in a range.
+      required: [items]
+      properties:
+        items: { type: array, description: 'The times, oldest first.', items: { $ref: '#/components/schemas/JobTime' } }
+        problem: { type: string, description: "Why times or their results are left out, as text for display. For example, a job that runs every few minutes keeps no results by time." }
+
+    JobDismissal:
+      type: object
+      additionalProperties: false
+      description: What to dismiss. Entries that aren't missing are ignored.
+      properties:
+        times: { type: array, maxItems: 1000, items: { type: string, format: date-time }, description: Missing times of a CronWorkflow or schedule. }
+        runs: { type: array, maxItems: 1000, items: { type: string, maxLength: 253 }, description: The names of a template's `unrepairedRuns`. }
+
     JobPage:
       type: object
-      description: One page of the list of scheduled jobs.
+      description: One page of the list of jobs.
       required: [items, total, problemCount]
       properties:
         items: { type: array, description: The jobs on this page., items: { $ref: '#/components/schemas/Job' } }

@@ -362,6 +362,16 @@ export type JobView = Schemas['Job'];
 export type JobRef = operations['getJob']['parameters']['path'];
 /** One page of the list of scheduled jobs. @public */
 export type JobPage = Schemas['JobPage'];
+/** One scheduled time of a job, and what became of it. @public */
+export type JobTime = Schemas['JobTime'];
+/** The scheduled times of a job in a range. @public */
+export type JobTimeList = Schemas['JobTimeList'];
+/** The range for which to list a job's scheduled times. @public */
+export type ListJobTimesQuery = NonNullable<
+  operations['listJobTimes']['parameters']['query']
+>;
+/** The missing times or failed runs of a job to dismiss. @public */
+export type JobDismissal = Schemas['JobDismissal'];
 /** Filters and page of the list of scheduled jobs. @public */
 export type ListJobsQuery = NonNullable<
   operations['listJobs']['parameters']['query']

@@ -1476,8 +1476,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * List scheduled jobs
-         * @description Returns the schedules and CronWorkflows that the caller may read, each with its state. Those that start no runs come first, then those that are stuck or failing. Each group is sorted by name.
+         * List jobs
+         * @description Returns the schedules and CronWorkflows that the caller may read, each with its state. Those that start no runs come first, then those that are stuck or failing, and then those with missing times. Each group is sorted by name.
          */
         get: operations["listJobs"];
         put?: never;
@@ -1511,6 +1511,64 @@ export interface paths {
         get: operations["getJob"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/jobs/{cluster}/{namespace}/{kind}/{name}/times": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description What starts the job's runs. */
+                kind: components["schemas"]["JobKind"];
+                /** @description The name of the CronWorkflow or schedule, or the pipeline name of a template's runs. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        /**
+         * List a job's scheduled times
+         * @description Returns the past times of a job's schedule, and what became of each. Results are kept for 100 days. Returns 400 if the range has more than 1,000 times.
+         */
+        get: operations["listJobTimes"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/jobs/{cluster}/{namespace}/{kind}/{name}/dismissals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description What starts the job's runs. */
+                kind: components["schemas"]["JobKind"];
+                /** @description The name of the CronWorkflow or schedule, or the pipeline name of a template's runs. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Dismiss missing times or failed runs
+         * @description Marks work that wasn't done as no longer needed. The caller must be among the namespace's `operators`, or for a schedule somebody who may run it.
+         */
+        post: operations["dismissJobFailures"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5129,14 +5187,14 @@ export interface components {
         /**
          * @description Whether a job works. Its owner is notified of the first four.
          *     - `CannotStart`: its definition or Argo prevents its runs.
-         *     - `Overdue`: scheduled times have passed without a run.
+         *     - `Overdue`: its latest scheduled time has passed without a run. If its times are less than an hour apart, two must have.
          *     - `Stuck`: a run takes far longer than usual.
-         *     - `Failing`: its last run failed, or has been blocked for 15 minutes. A template also stays failing for a day after a failure, unless a run that a person started succeeds.
+         *     - `Failing`: the run of its latest scheduled time failed, or has been blocked for 15 minutes. A template is failing after its last run failed, and for a day after any failure that is neither dismissed nor repaired by a success with the same values.
          *     - `Suspended`: somebody paused it.
-         *     - `Stopped`: its `stopStrategy` has applied.
+         *     - `Stopped`: its `stopStrategy` has applied after a success.
          *     - `NotChecked`: the backend can't tell, or doesn't record its runs.
          *     - `NoResult`: it has no known run, or its last run didn't succeed but counts as no failure, such as one that was rejected.
-         *     - `Healthy`: its last run succeeded, and none of the above applies.
+         *     - `Healthy`: the run of its latest scheduled time succeeded, and none of the above applies. Earlier times can still be missing.
          * @enum {string}
          */
         JobState: "CannotStart" | "Overdue" | "Stuck" | "Failing" | "Suspended" | "Stopped" | "NotChecked" | "NoResult" | "Healthy";
@@ -5166,7 +5224,7 @@ export interface components {
                 title?: string;
             };
             state: components["schemas"]["JobState"];
-            /** @description Why it isn't healthy, as text for display. Argo's own error is masked, and needs `agentworkload.artifact.read`. */
+            /** @description Why it isn't healthy, or which steps of its successful run failed, as text for display. Argo's own error is masked, and needs `agentworkload.artifact.read`. */
             message?: string;
             /** @description The name of the workload that `message` is about. */
             run?: string;
@@ -5184,6 +5242,29 @@ export interface components {
             nextRuns?: string[];
             /** @description The number of its runs that haven't ended. */
             running: number;
+            /** @description How many scheduled times of the last 30 days are `Failed`, `Stopped` or `Missed`. For a template, how many `unrepairedRuns` it has. Absent if there are none. */
+            missingCount?: number;
+            /** @description True if its schedule has at most one time a day. */
+            isDaily?: boolean;
+            /** @description Up to 100 failed runs of a template that are neither repaired nor dismissed, newest first. Omitted in lists. */
+            unrepairedRuns?: {
+                /** @description The name of the run's workload. */
+                name: string;
+                /**
+                 * Format: date-time
+                 * @description When the run failed.
+                 */
+                finishedAt: string;
+            }[];
+            /** @description Why the caller can't act on the job, as text for display. An operation without a reason is allowed, although an emergency stop still refuses a run. */
+            refusals?: {
+                /** @description Why the caller can't run it now. */
+                run?: string;
+                /** @description The name of the active workload beside which its `Forbid` or `Replace` allows no run. */
+                activeRun?: string;
+                /** @description Why the caller can't dismiss its missing times or failed runs. Omitted in lists. */
+                dismiss?: string;
+            };
             /** @description Up to five finished runs, most recently started first. */
             lastRuns: {
                 /** @description The name of the run's workload. */
@@ -5204,7 +5285,44 @@ export interface components {
                 beganAt: string;
             }[];
         };
-        /** @description One page of the list of scheduled jobs. */
+        /** @description One scheduled time of a job, and what became of it. */
+        JobTime: {
+            /**
+             * Format: date-time
+             * @description The scheduled time, in UTC.
+             */
+            time: string;
+            /**
+             * @description `Failed`, `Stopped` and `Missed` count as missing.
+             *     - `Succeeded`, `Failed`: how its last run ended.
+             *     - `Running`: it has a run that hasn't ended.
+             *     - `Stopped`: its run was stopped, replaced or expired.
+             *     - `Missed`: it should have had a run, and none is known.
+             *     - `Dismissed`: somebody dismissed it, or rejected its run.
+             *     - `NoRun`: no run is known, and none was due, as during a suspension or before the backend knew the job.
+             * @enum {string}
+             */
+            state: "Succeeded" | "Running" | "Failed" | "Stopped" | "Missed" | "Dismissed" | "NoRun";
+            /** @description The name of its last run's workload, which History may no longer have. */
+            run?: string;
+            /** @description The entity ref of the user who dismissed it. */
+            dismissedBy?: string;
+        };
+        /** @description The scheduled times of a job in a range. */
+        JobTimeList: {
+            /** @description The times, oldest first. */
+            items: components["schemas"]["JobTime"][];
+            /** @description Why times or their results are left out, as text for display. For example, a job that runs every few minutes keeps no results by time. */
+            problem?: string;
+        };
+        /** @description What to dismiss. Entries that aren't missing are ignored. */
+        JobDismissal: {
+            /** @description Missing times of a CronWorkflow or schedule. */
+            times?: string[];
+            /** @description The names of a template's `unrepairedRuns`. */
+            runs?: string[];
+        };
+        /** @description One page of the list of jobs. */
         JobPage: {
             /** @description The jobs on this page. */
             items: components["schemas"]["Job"][];
@@ -8128,6 +8246,8 @@ export interface operations {
     listJobs: {
         parameters: {
             query?: {
+                /** @description If true, also returns the jobs without a schedule, whose runs start by events or with `argo submit`. */
+                includeTemplates?: boolean;
                 /** @description Returns only results for the pipeline with this name. */
                 pipeline?: string;
                 /** @description Returns only results from the cluster with this name. */
@@ -8186,6 +8306,67 @@ export interface operations {
                     "application/json": components["schemas"]["Job"];
                 };
             };
+            default: components["responses"]["Error"];
+        };
+    };
+    listJobTimes: {
+        parameters: {
+            query?: {
+                /** @description The start of the range, inclusive. By default, it is 30 days ago, and the times before the job's creation are left out unless they have a run. */
+                from?: string;
+                /** @description The end of the range, inclusive. By default, it is now. */
+                until?: string;
+            };
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description What starts the job's runs. */
+                kind: components["schemas"]["JobKind"];
+                /** @description The name of the CronWorkflow or schedule, or the pipeline name of a template's runs. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The times in the range. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["JobTimeList"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    dismissJobFailures: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description What starts the job's runs. */
+                kind: components["schemas"]["JobKind"];
+                /** @description The name of the CronWorkflow or schedule, or the pipeline name of a template's runs. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["JobDismissal"];
+            };
+        };
+        responses: {
+            200: components["responses"]["Requested"];
             default: components["responses"]["Error"];
         };
     };

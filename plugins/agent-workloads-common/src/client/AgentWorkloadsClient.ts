@@ -68,11 +68,14 @@ import type {
   ScheduleChange,
   CronWorkflowPage,
   CronWorkflowView,
+  JobDismissal,
   JobPage,
   JobRef,
+  JobTimeList,
   JobView,
   ListCronWorkflowsQuery,
   ListJobsQuery,
+  ListJobTimesQuery,
   SchedulePage,
   ScheduleRequest,
   ScheduleView,
@@ -906,6 +909,26 @@ export class AgentWorkloadsClient {
   getJob(path: JobRef, options?: RequestOptions): Promise<JobView> {
     const route = '/jobs/{cluster}/{namespace}/{kind}/{name}';
     return this.#json('get', route, { path }, options);
+  }
+
+  /** Returns the past times of a job's schedule, and what became of each. */
+  listJobTimes(
+    path: JobRef,
+    query: ListJobTimesQuery,
+    options?: RequestOptions,
+  ): Promise<JobTimeList> {
+    const route = '/jobs/{cluster}/{namespace}/{kind}/{name}/times';
+    return this.#json('get', route, { path, query }, options);
+  }
+
+  /** Marks a job's missing times or failed runs as no longer needed. */
+  dismissJobFailures(
+    path: JobRef,
+    body: JobDismissal,
+    options?: RequestOptions,
+  ): Promise<RequestResult> {
+    const route = '/jobs/{cluster}/{namespace}/{kind}/{name}/dismissals';
+    return this.#json('post', route, { path, body }, options);
   }
 
   /** Returns one page of the Argo CronWorkflows in connected namespaces. */

@@ -9,6 +9,7 @@ import { getRunScope } from '../domain/run/scope';
 import type { AttemptRecord } from '../storage/history/History';
 import { listAttemptAuthors } from '../domain/gate/authors';
 import { withArchivedGates } from '../domain/gate/gateWindow';
+import { findScheduledTime } from '../domain/workload/findScheduledTime';
 import { getRunBucket } from '../domain/workload/getRunBucket';
 import { describeConnectionChange } from '../domain/run/runKind';
 import {
@@ -70,6 +71,10 @@ export function buildAttemptRecord(
     searchTitle: observed.run?.readSearchTitle() ?? previous?.searchTitle,
     batch: metadata.labels?.[LABELS.batch],
     schedule: metadata.labels?.[LABELS.schedule],
+    scheduledTime: findScheduledTime(
+      observed.workload,
+      previous?.scheduledTime ?? observed.run?.scheduledTime,
+    ),
     ...(!observed.kind.isLaunched && {
       trigger: readTrigger(metadata),
       submitter: findSubmitter(observed.workload),

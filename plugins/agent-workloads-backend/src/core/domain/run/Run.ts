@@ -30,6 +30,7 @@ export interface RunState {
   resourceVersion: string;
   createdAt: string;
   kubernetesId?: string;
+  scheduledTime?: string;
   deleting: boolean;
   finalizers: readonly string[];
   shutdown?: 'Stop' | 'Terminate';

@@ -6,6 +6,7 @@ import {
 import { listMountedFiles } from '../contract/runFiles';
 import type { ArgoNode, ArgoWorkflowSpec, Workflow } from '../argo/types';
 import { listPodsWithOutput } from './listPodsWithOutput';
+import { readScheduledTime } from '../argo/scheduledTime';
 import { readKubernetesId } from './kubernetesId';
 import { readInheritedRetries } from './inheritedRetries';
 import { readNodes } from '../argo/nodes/nodes';
@@ -234,6 +235,7 @@ function readRunState(workflow: Workflow): RunState {
     resourceVersion: metadata.resourceVersion,
     createdAt: metadata.creationTimestamp,
     kubernetesId: readKubernetesId(workflow),
+    scheduledTime: readScheduledTime(metadata),
     deleting: metadata.deletionTimestamp !== undefined,
     finalizers: metadata.finalizers ?? [],
     shutdown: spec.shutdown,

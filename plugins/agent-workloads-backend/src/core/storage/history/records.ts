@@ -50,6 +50,8 @@ export interface AttemptRecord extends AttemptKey {
   batch?: string;
   /** Name of the schedule that launched it. Absent in old rows. */
   schedule?: string;
+  /** The time that the run is for, in UTC. Absent unless a CronWorkflow or schedule started it, and in old rows. */
+  scheduledTime?: string;
   pipeline: {
     name: string;
     kind: 'WorkflowTemplate' | 'ClusterWorkflowTemplate';
