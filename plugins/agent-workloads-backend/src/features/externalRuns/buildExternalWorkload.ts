@@ -1,6 +1,10 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { createRunMask } from '../../core/api/masking/createRunMask';
 import { readArgoTitle } from '../../core/domain/argo/argoTitle';
+import {
+  readScheduledTime,
+  SCHEDULED_TIME_ANNOTATION,
+} from '../../core/domain/argo/scheduledTime';
 import type { Workflow } from '../../core/domain/argo/types';
 import type { Connection } from '../../core/domain/pipeline/connected/Connection';
 import { KUBERNETES_ID_LABEL } from '../../core/domain/run/kubernetesId';
@@ -37,7 +41,9 @@ export function buildExternalWorkload(
       copiedLabels.includes(key),
     ),
   );
+  const scheduledTime = readScheduledTime(workflow.metadata);
   const annotations = {
+    ...(scheduledTime && { [SCHEDULED_TIME_ANNOTATION]: scheduledTime }),
     ...(authors.length > 0 && { [ANNOTATIONS.authors]: authors.join(',') }),
     ...(isImported && { [ANNOTATIONS.imported]: 'true' }),
   };

@@ -16,6 +16,8 @@ import {
 } from '../../domain/workload/seals/WorkloadSeals';
 import { getTargetRef } from '../../domain/pipeline/target';
 import { applyRunChanges, type RunSpec } from '../../domain/workload/spec';
+import { readScheduledTime } from '../../domain/argo/scheduledTime';
+import { findScheduledTime } from '../../domain/workload/findScheduledTime';
 import { getStopIntent } from '../../domain/workload/stop';
 import { getAttemptBeginning } from '../../domain/workload/getAttemptBeginning';
 import { computeStanding } from '../../domain/workload/standing';
@@ -252,6 +254,7 @@ export class LiveWorkloads {
         spec,
         workload: { ...live.workload, spec },
         target: () => record.target,
+        scheduledTime: live.scheduledTime ?? record.scheduledTime,
         resource: { ...live.resource, owner, requester, privateKind },
       });
       this.list.invalidate(live.resource);
@@ -342,6 +345,10 @@ export class LiveWorkloads {
       lineage,
       authors: listAttemptAuthors(stored, lineage),
       schedule: metadata.labels?.[LABELS.schedule],
+      scheduledTime: findScheduledTime(
+        stored,
+        recorded && readScheduledTime(recorded.metadata),
+      ),
       ...(!kind.isLaunched && {
         trigger: readTrigger(metadata),
         submitter: findSubmitter(stored),

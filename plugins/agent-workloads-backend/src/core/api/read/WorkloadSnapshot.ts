@@ -49,6 +49,8 @@ export interface WorkloadSnapshot {
   /** Of a live workload. Decisions add those of `findAuthors`. */
   authors?: readonly string[];
   schedule?: string;
+  /** The time that the run is for, in UTC. */
+  scheduledTime?: string;
   /** What started an outside run, and who. Both come from Argo's labels. */
   trigger?: Trigger;
   submitter?: string;
@@ -117,6 +119,7 @@ export function toArchivedSnapshot(
     target: () => record.target,
     batch: record.batch,
     schedule: record.schedule,
+    scheduledTime: record.scheduledTime,
     trigger: record.trigger,
     submitter: record.submitter,
     archived: true,

@@ -2,15 +2,24 @@ import {
   LABELS,
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { readScheduledTime } from '../argo/scheduledTime';
 import { toKubeTimestamp } from '../time';
+import { isExternalRun } from './externalRun';
 import { getScheduledTime } from './launch/scheduledNames';
 
-/** The time that a run is for, in UTC. A schedule puts it into the workload's name, and Argo into the Workflow. */
+/**
+ * The time that a run is for, in UTC. A schedule puts it into the workload's name, and Argo into the Workflow. The
+ * workload of an outside run has a copy, because the cache drops finished Workflows.
+ */
 export function findScheduledTime(
-  workload: Pick<AgentWorkload, 'metadata'>,
+  workload: Pick<AgentWorkload, 'metadata' | 'spec'>,
   ofWorkflow: string | undefined,
 ): string | undefined {
   const schedule = workload.metadata.labels?.[LABELS.schedule];
   const ms = schedule && getScheduledTime(schedule, workload);
-  return ms ? toKubeTimestamp(new Date(ms)) : ofWorkflow;
+  if (ms) return toKubeTimestamp(new Date(ms));
+  const copy = isExternalRun(workload)
+    ? readScheduledTime(workload.metadata)
+    : undefined;
+  return copy ?? ofWorkflow;
 }
