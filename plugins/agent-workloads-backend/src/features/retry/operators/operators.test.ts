@@ -219,12 +219,32 @@ describe('Run now', () => {
       },
       'may apply',
     ],
-    ['it has its own steps', withRule, SPEC, 'may apply'],
     [
-      'its own steps have a harmless value',
+      "its own steps can't call the rule's template",
       withRule,
-      { ...SPEC, ...withEnv('staging') },
+      { ...SPEC, ...withEnv('production') },
       undefined,
+    ],
+    [
+      "one of its own steps calls the rule's template",
+      withRule,
+      callsDeploy(),
+      'a step after the gate calls deploy',
+    ],
+    [
+      "its exit hook calls the rule's template",
+      withRule,
+      {
+        ...SPEC,
+        hooks: { exit: { templateRef: { name: 'deploy', template: 'main' } } },
+      },
+      'rule production may apply',
+    ],
+    [
+      "one of its own steps may call the rule's template",
+      withRule,
+      callsDeploy('{{workflow.parameters.job}}'),
+      'chosen at run time',
     ],
     [
       'launchers exclude the user',
@@ -574,8 +594,16 @@ describe.each([
     return { ...jobs, repair, stop };
   }
 
-  it('is refused if a rule may apply', async () => {
+  it("isn't refused by a rule for a template that the job can't call", async () => {
     const { repair } = await setUpFailure({ approvalRules: [PRODUCTION] });
+    expect((await repair().expect(200)).body.changed).toBe(true);
+  });
+
+  it('is refused if a rule for every template may apply', async () => {
+    const match = { ...PRODUCTION.match, template: ['*'] };
+    const { repair } = await setUpFailure({
+      approvalRules: [{ ...PRODUCTION, match }],
+    });
     expect((await repair().expect(409)).text).toContain(
       'rule production may apply',
     );

@@ -28,15 +28,19 @@ export function matchStartRules(launch: PlannedLaunch): GateRule[] {
   }
 }
 
-/** The same for a Workflow that has its stored templates. Throws if it is malformed. */
+/**
+ * The same for a Workflow that has its stored templates. Throws if it is malformed. Its own steps count as a template
+ * without a name, which only `*` matches: an operator can't change them, and Argo already runs them without an approval.
+ */
 export function matchWorkflowStartRules(
   { connection, lookup }: Pick<PlannedLaunch, 'connection' | 'lookup'>,
   workflow: Workflow,
 ): GateRule[] {
   const gate = buildStartGateNode(workflow, {}, { attempt: 1, at: '' });
+  const site = readStartSite(workflow, {}, gate, lookup);
   return matchApprovalRules(
     connection.approvalRules.filter(rule => rule.beforeStart),
-    readStartSite(workflow, {}, gate, lookup),
+    site.hasTemplate ? site : { ...site, templates: [''], hasTemplate: true },
     listScopes(workflow, {}, gate).flatMap(({ values }) => values),
   );
 }
