@@ -243,7 +243,8 @@ export interface Config {
         match: {
           /**
            * The WorkflowTemplate or ClusterWorkflowTemplate of the run, or one that it calls to
-           * reach the gate. A run that references no template matches too.
+           * reach the gate. A run that references no template matches too. With `beforeStart`, it
+           * does so only for `*`, or if its steps may call the template.
            */
           template?: string | string[];
           /** The name of the suspend step, of a step that contains it, or of either's template. */
