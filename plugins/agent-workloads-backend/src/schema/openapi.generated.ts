@@ -2697,7 +2697,7 @@ export const spec = {
             "name": "q",
             "in": "query",
             "allowReserved": true,
-            "description": "Returns only workloads of which one attempt matches every word: their name, objective or pipeline contains it, or they have an Argo Workflow or a pod with this name. The eighth word and all after it count as one phrase. `workflow/NAME` finds the run of exactly that Workflow. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked. `name=value` and `name: value` match that parameter with that whole value or its first words. Right after an upgrade, a search can answer 503 until the backend has indexed the attempts that version 0.7 or earlier archived.",
+            "description": "Returns only workloads of which one attempt matches every word: their name, objective, pipeline or scheduled time contains it, or they have an Argo Workflow or a pod with this name. The eighth word and all after it count as one phrase. The scheduled time is in the run's `timeZone`, such as `2027-01-06 02:00 Europe/Berlin`. `workflow/NAME` finds the run of exactly that Workflow. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked. `name=value` and `name: value` match that parameter with that whole value or its first words. Right after an upgrade, a search can answer 503 until the backend has indexed the attempts that version 0.7 or earlier archived.",
             "schema": {
               "type": "string",
               "maxLength": 200
@@ -8744,6 +8744,15 @@ export const spec = {
           "schedule": {
             "type": "string",
             "description": "The name of the schedule that launched the workload, if any."
+          },
+          "scheduledTime": {
+            "type": "string",
+            "format": "date-time",
+            "description": "The time that the run is for, if a schedule launched it, or its Workflow has Argo's annotation `workflows.argoproj.io/scheduled-time`."
+          },
+          "timeZone": {
+            "type": "string",
+            "description": "The time zone that the run's schedule or CronWorkflow had, in which pages show `scheduledTime`. If it is absent, they use UTC."
           },
           "parameters": {
             "type": "array",

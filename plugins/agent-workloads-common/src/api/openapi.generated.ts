@@ -2816,6 +2816,13 @@ export interface components {
             batch?: string;
             /** @description The name of the schedule that launched the workload, if any. */
             schedule?: string;
+            /**
+             * Format: date-time
+             * @description The time that the run is for, if a schedule launched it, or its Workflow has Argo's annotation `workflows.argoproj.io/scheduled-time`.
+             */
+            scheduledTime?: string;
+            /** @description The time zone that the run's schedule or CronWorkflow had, in which pages show `scheduledTime`. If it is absent, they use UTC. */
+            timeZone?: string;
             /** @description Up to 64 values that the attempt runs with, with secrets masked. Those that are empty, longer than 1,000 characters or read from a ConfigMap are omitted. Only in a list with `withParameters`, in a connected namespace, and with the permission `agentworkload.artifact.read`. */
             parameters?: components["schemas"]["Parameter"][];
             /** @description The names of the parameters by which approval rules matched the attempt's gates. They come first in `parameters`, and are only present with it. */
@@ -7089,7 +7096,7 @@ export interface operations {
                 startedByMe?: boolean;
                 /** @description If true, returns only workloads with a waiting gate that the caller can decide. If false, only those with a waiting gate that the caller can't decide. */
                 waitingForMe?: boolean;
-                /** @description Returns only workloads of which one attempt matches every word: their name, objective or pipeline contains it, or they have an Argo Workflow or a pod with this name. The eighth word and all after it count as one phrase. `workflow/NAME` finds the run of exactly that Workflow. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked. `name=value` and `name: value` match that parameter with that whole value or its first words. Right after an upgrade, a search can answer 503 until the backend has indexed the attempts that version 0.7 or earlier archived. */
+                /** @description Returns only workloads of which one attempt matches every word: their name, objective, pipeline or scheduled time contains it, or they have an Argo Workflow or a pod with this name. The eighth word and all after it count as one phrase. The scheduled time is in the run's `timeZone`, such as `2027-01-06 02:00 Europe/Berlin`. `workflow/NAME` finds the run of exactly that Workflow. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked. `name=value` and `name: value` match that parameter with that whole value or its first words. Right after an upgrade, a search can answer 503 until the backend has indexed the attempts that version 0.7 or earlier archived. */
                 q?: string;
                 /** @description If true, the workloads of connected namespaces have their `parameters`. */
                 withParameters?: boolean;
