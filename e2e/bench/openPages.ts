@@ -121,7 +121,7 @@ async function countRequests(
     'the current list, for reference': '',
     'a search in History': `?archived=true&q=${archived}`,
     Decided: '/approvals?view=decided',
-    Schedules: '/schedules',
+    Jobs: '/schedules',
     "a job's page": `/cron-workflows/embedded/${job.namespace}/${job.name}`,
     Pipelines: '/pipelines',
     "a pipeline's page": `/pipelines/embedded/${DEMO}/refunds/runs`,

@@ -1,4 +1,4 @@
-/** Compares a page of Schedules among 2,000 CronWorkflows with one among 20, on PostgreSQL. */
+/** Compares a page of Jobs among 2,000 CronWorkflows with one among 20, on PostgreSQL. */
 import { ARGO_API_VERSION } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
 import {

@@ -60,7 +60,7 @@ async function repairBackup(page: Page, docs: Walkthrough): Promise<void> {
   await expect(page).not.toHaveURL(/\/cron-workflows\//);
   await waitForRun(page, hasEnded);
   await docs.select('Runs', 'link');
-  await docs.select('Schedules', 'tab');
+  await docs.select('Jobs', 'tab');
   await docs.see('Healthy', page.getByRole('row', { name: /nightly-backup/ }));
 }
 
@@ -150,7 +150,7 @@ test('Monitor a competitor’s prices', async ({ page }) => {
     await page.request.post(docs.read(/curl -X POST '(.*)'/)),
   ).toBeOK();
   await docs.select('Runs', 'link');
-  await docs.select('Schedules', 'tab');
+  await docs.select('Jobs', 'tab');
   await page.locator(`a[href="${schedule}"]`).first().click();
   // A schedule starts at most one run per minute.
   await page.waitForTimeout(Math.max(0, nextMinute - Date.now()));

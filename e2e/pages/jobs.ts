@@ -3,8 +3,7 @@ import type { Page } from '@playwright/test';
 import * as examples from '../../plugins/agent-workloads/dev/jobs';
 
 const jobs = examples.allJobs();
-const items = jobs.filter(({ kind }) => kind !== 'Template');
-const problemCount = items.filter(examples.hasProblem).length;
+const problemCount = jobs.filter(examples.hasProblem).length;
 const incomplete = [
   {
     cluster: 'embedded',
@@ -36,9 +35,9 @@ export const JOB_PAGES = [
     path: '/agent-workloads/schedules',
     answer: {
       path: '/jobs*',
-      json: { items, total: items.length, problemCount, incomplete },
+      json: { items: jobs, total: jobs.length, problemCount, incomplete },
     },
-    says: '4 jobs have a problem.',
+    says: '5 jobs have a problem.',
   },
   {
     name: 'job-failing',

@@ -102,7 +102,7 @@ export const PAGES: Shown[] = [
     ...asRita,
     path: own('/schedules'),
     empty: true,
-    says: 'No schedules yet',
+    says: 'No jobs yet',
   },
   {
     name: 'list-empty',

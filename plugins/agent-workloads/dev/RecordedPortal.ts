@@ -264,12 +264,15 @@ class Answers {
       ...cronWorkflows.map(toCronJob),
     ].filter(job => jobs.every(({ name }) => name !== job.name));
     const all = [...jobs, ...others];
+    if (path.endsWith('/times')) return { items: [] };
     if (path !== '/jobs')
       return named(
         all.filter(({ kind }) => kind === path.split('/')[4]),
         path,
       );
-    const listed = all.filter(({ kind }) => kind !== 'Template');
+    const listed = all.filter(
+      ({ kind }) => kind !== 'Template' || query.has('includeTemplates'),
+    );
     const problemCount = listed.filter(hasProblem).length;
     return { ...pageOf(listed, query), problemCount };
   }

@@ -10,7 +10,15 @@ import plugin from '../src/alpha';
 import { agentWorkloadsApiRef } from '../src/api';
 import { allWorkloads } from './examples';
 import { listJobRuns } from './jobRuns';
-import { allCronWorkflows, allJobs, listSlowingRuns } from './jobs';
+import {
+  allCronWorkflows,
+  allJobs,
+  aNightlyCronWorkflow,
+  aNightlyJob,
+  listSlowingRuns,
+  listTimes,
+  THREE_MISSING,
+} from './jobs';
 import { RecordedPortal } from './RecordedPortal';
 import { allRepairs } from './repairs';
 import { signedIn } from './signedIn';
@@ -38,8 +46,15 @@ const recordedPortal = createFrontendModule({
                 ...listSlowingRuns('resize-images', 30, 'Template'),
               ],
               outsideRun: anOutsideRun(),
-              cronWorkflows: allCronWorkflows(),
-              jobs: allJobs(),
+              cronWorkflows: [...allCronWorkflows(), aNightlyCronWorkflow()],
+              jobs: [...allJobs(), aNightlyJob()],
+              answers: new Map([
+                ...repairs.answers,
+                [
+                  '/jobs/embedded/infra/CronWorkflow/nightly-etl/times',
+                  { items: listTimes(30, 24, THREE_MISSING) },
+                ],
+              ]),
             }),
         }),
     }),

@@ -1,5 +1,6 @@
 import type {
   CronWorkflowView,
+  JobTime,
   JobView,
   ScheduleView,
   WorkloadDetail,
@@ -140,10 +141,61 @@ export const aTemplateJob = (name = 'resize-images'): JobView => ({
   state: 'Failing',
   message: 'Its last run failed: out of memory',
   run: `${name}-0`,
+  missingCount: 2,
+  unrepairedRuns: [0, 7].map(age => ({
+    name: `${name}-${age}`,
+    finishedAt: inHours(-age),
+  })),
   schedules: [],
   running: 0,
   lastRuns: [],
 });
+
+export const aNightlyCronWorkflow = (): CronWorkflowView =>
+  aCronWorkflow('nightly-etl', {
+    schedules: ['0 2 * * *'],
+    nextRuns: listTimes(5, 24, {}, Date.now() + 120 * HOUR_MS).map(
+      ({ time }) => time,
+    ),
+    createdAt: inHours(-2000),
+    refusals: {},
+  });
+
+/** A daily job whose last run succeeded. `THREE_MISSING` has its missing days. */
+export const aNightlyJob = (change: Partial<JobView> = {}): JobView => ({
+  ...toCronJob(aNightlyCronWorkflow()),
+  isDaily: true,
+  missingCount: 3,
+  ...change,
+});
+
+/** The states of scheduled times, by how many times have followed. */
+export const THREE_MISSING = {
+  3: 'Failed',
+  4: 'Failed',
+  12: 'Missed',
+} as const;
+
+/** The times of nightly-etl, oldest first and `hours` apart, counted from 01:00 UTC. They succeeded unless `states` has them. */
+export function listTimes(
+  length: number,
+  hours: number,
+  states: Record<number, JobTime['state']> = {},
+  now: number = Date.now(),
+): JobTime[] {
+  const step = hours * HOUR_MS;
+  const last = now - ((now - HOUR_MS) % step);
+  return Array.from({ length }, (_, index) => {
+    const age = length - 1 - index;
+    const state = states[age] ?? 'Succeeded';
+    const hasRun = state !== 'Missed' && state !== 'NoRun';
+    return {
+      time: new Date(last - age * step).toISOString(),
+      state,
+      run: hasRun ? `nightly-etl-${age}` : undefined,
+    };
+  });
+}
 
 /** CronWorkflows in every state, in the order of the API, and a template. */
 export const allJobs = (): JobView[] => [

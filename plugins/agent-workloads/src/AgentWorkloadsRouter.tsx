@@ -31,7 +31,7 @@ const TABS: Record<MainTab, JSX.Element> = {
     import('./approvals/ApprovalsPage').then(m => m.ApprovalsPage),
   ),
   schedules: lazyPage(() =>
-    import('./schedules/SchedulesPage').then(m => m.SchedulesPage),
+    import('./schedules/JobsPage').then(m => m.JobsPage),
   ),
   pipelines: lazyPage(() =>
     import('./pipelines/PipelinesPage').then(m => m.PipelinesPage),

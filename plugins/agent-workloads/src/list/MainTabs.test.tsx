@@ -22,7 +22,7 @@ it.each([
   [
     'a team that only connects Argo',
     { pipelines: [aPipeline({ connected: true })] },
-    ['Schedules', 'Pipelines'],
+    ['Jobs', 'Pipelines'],
   ],
   ["a user who can't launch", { pipelines: [REFUSED] }, ['Pipelines']],
   [
@@ -31,7 +31,7 @@ it.each([
       pipelines: [REFUSED],
       answers: new Map([['/jobs', { items: [], incomplete: [{}] }]]),
     },
-    ['Schedules', 'Pipelines'],
+    ['Jobs', 'Pipelines'],
   ],
 ])('shows the tabs for %s', async (_, changes, tabs) => {
   await renderPages('', { workloads: [], schedules: [], ...changes });
@@ -57,8 +57,8 @@ it('offers no launch where there are only runs to look at', async () => {
 });
 
 it.each([
-  ['has never had a gate', [], ['Runs', 'Schedules']],
-  ['has had one', [{}], ['Runs', 'Approvals', 'Schedules', 'Insights']],
+  ['has never had a gate', [], ['Runs', 'Jobs']],
+  ['has had one', [{}], ['Runs', 'Approvals', 'Jobs', 'Insights']],
 ])(
   'shows the tabs for a read-only installation that %s',
   async (_, items, tabs) => {

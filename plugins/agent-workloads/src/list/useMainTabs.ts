@@ -26,7 +26,10 @@ export const mayHaveItems = (list: {
 /** CronWorkflows count too. */
 export async function mayHaveSchedules(
   api: AgentWorkloadsApi,
-  scope: Pick<ListJobsQuery, 'cluster' | 'namespace' | 'pipeline'>,
+  scope: Pick<
+    ListJobsQuery,
+    'cluster' | 'namespace' | 'pipeline' | 'includeTemplates'
+  >,
   options: { signal: AbortSignal },
 ): Promise<boolean> {
   return mayHaveItems(await api.listJobs({ ...scope, limit: 1 }, options));
@@ -77,7 +80,7 @@ async function readInventory(
   if (launchable.items.length > 0)
     return { hasSchedules: true, hasPipelines: true };
   const [hasSchedules, pipelines, environments] = await Promise.all([
-    mayHaveSchedules(api, {}, options),
+    mayHaveSchedules(api, { includeTemplates: true }, options),
     listFirst({}),
     api.listEnvironments({ ...options, query: { limit: 1 } }),
   ]);

@@ -4,7 +4,7 @@ import { useParams } from 'react-router-dom';
 import { canLaunch } from '../shared/canLaunch';
 import { PolicyTab } from '../policies/PolicyTab';
 import { JobNotice } from '../schedules/JobNotice';
-import { ScheduleList } from '../schedules/ScheduleList';
+import { JobList } from '../schedules/JobList';
 import { useJob, usePagedRuns } from '../schedules/useSchedules';
 import { StopBanner } from '../stop/StopBanner';
 import { PipelineActions } from './PipelineActions';
@@ -31,7 +31,7 @@ type Tab = (typeof TABS)[number];
 
 const TITLES = {
   runs: 'pipelines.runs.title',
-  schedules: 'schedule.title',
+  schedules: 'schedule.ofPipeline',
   policy: 'policy.title',
 } as const;
 
@@ -143,7 +143,7 @@ function TabContent({ tab, ...ref }: PipelineRef & { tab: Tab }) {
   if (tab === 'runs') return <PipelineRuns pipeline={ref} />;
   if (tab === 'schedules')
     return (
-      <ScheduleList
+      <JobList
         scope={{ cluster, namespace, pipeline: name }}
         emptyAction={
           pipeline &&

@@ -59,6 +59,7 @@ export function JobDetails(props: Props) {
 function NextRuns({ job }: { job: JobView }) {
   const t = useText();
   const { kind, state, nextRuns, timeZone, isConditional } = job;
+  if (state === 'CannotStart') return t('schedule.one.nextCannotStart');
   if (state === 'Suspended' && kind === 'Schedule')
     return t('schedule.one.nextSuspended');
   if (state === 'Suspended' || state === 'Stopped')

@@ -6,7 +6,7 @@ import { useText } from '../shared/hooks/useText';
 
 const PROBLEMS = ['CannotStart', 'Overdue', 'Stuck', 'Failing'] as const;
 
-/** The job's problem, with a link to the run that has it. Renders nothing if there is none. */
+/** The job's problem or the failed steps of its successful run, with a link to that run. Renders nothing if there is none. */
 export const JobNotice = (props: {
   job: JobView;
   /** What its schedule or CronWorkflow reports, such as a skipped time. That alone doesn't make a job unhealthy. */
@@ -18,14 +18,15 @@ export const JobNotice = (props: {
   const problem = PROBLEMS.find(each => each === state);
   const isRepeated = props.warning && message?.includes(props.warning);
   const warning = isRepeated ? undefined : props.warning;
-  if (!problem && !warning) return null;
+  const text = (problem || state === 'Healthy') && message;
+  if (!problem && !text && !warning) return null;
   return (
     <Notice
       severity={problem ? 'error' : 'warning'}
       title={problem && t(`schedule.problem.${problem}`)}
       gutterBottom
     >
-      <div>{problem && message}</div>
+      <div>{text}</div>
       <div>{warning}</div>
       {run && (
         <Link

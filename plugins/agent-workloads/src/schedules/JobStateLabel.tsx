@@ -15,9 +15,13 @@ const TONES: Record<JobView['state'], Tone> = {
   Healthy: 'ok',
 };
 
-/** Whether a job works. */
-export const JobStateLabel = ({ job: { state } }: { job: JobView }) => (
-  <StatusLabel tone={TONES[state]}>
-    {useText()(`schedule.state.${state}`)}
-  </StatusLabel>
-);
+/** Whether a job works. A healthy one with missing times or failed steps isn't green. */
+export function JobStateLabel({ job }: { job: JobView }) {
+  const { state, missingCount, message } = job;
+  const isIncomplete = state === 'Healthy' && Boolean(missingCount || message);
+  return (
+    <StatusLabel tone={isIncomplete ? 'blocked' : TONES[state]}>
+      {useText()(`schedule.state.${state}`)}
+    </StatusLabel>
+  );
+}

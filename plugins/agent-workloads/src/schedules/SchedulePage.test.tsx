@@ -235,7 +235,7 @@ describe('SchedulePage', () => {
     await userEvent.click(
       within(dialog).getByRole('button', { name: 'Delete' }),
     );
-    expect(await screen.findByText('No schedules yet')).toBeInTheDocument();
+    expect(await screen.findByText('No jobs yet')).toBeInTheDocument();
     expect(screen.queryByText('weekly-prices')).toBeNull();
   });
 

@@ -1,5 +1,6 @@
 export const scheduleMessages = {
-  title: 'Schedules',
+  title: 'Jobs',
+  ofPipeline: 'Schedules',
   repeat: {
     switch: 'Repeat on a schedule',
     button: 'Create schedule',
@@ -16,7 +17,7 @@ export const scheduleMessages = {
     failed: 'Couldn’t save the schedule',
   },
 
-  failed: 'Couldn’t load schedules',
+  failed: 'Couldn’t load jobs',
   search: 'Search',
   total_one: '{{count}} job',
   total_other: '{{count}} jobs',
@@ -63,18 +64,66 @@ export const scheduleMessages = {
     failed: 'Failed runs',
     noneFailed: 'No failed runs.',
   },
+  times: {
+    title: 'Last 30 days',
+    failed: 'Couldn’t load the scheduled times',
+    none: 'It has had no scheduled time in the last 30 days.',
+    zone: 'Times are in {{zone}}.',
+    days: 'Days',
+    cell: '{{when}}: {{state}}',
+    count: '{{number}} {{state}}',
+    dismissedBy: 'dismissed by {{user}}',
+    state: {
+      Succeeded: 'succeeded',
+      Running: 'running',
+      Failed: 'failed',
+      Stopped: 'stopped',
+      Missed: 'missed',
+      Dismissed: 'dismissed',
+      NoRun: 'not due',
+    },
+  },
+  missing: {
+    days_one: '{{count}} day is missing',
+    days_other: '{{count}} days are missing',
+    times_one: '{{count}} time is missing',
+    times_other: '{{count}} times are missing',
+    runs_one: '{{count}} failed run isn’t repaired',
+    runs_other: '{{count}} failed runs aren’t repaired',
+    more: 'and {{number}} more',
+    repair: {
+      Schedule:
+        'To repair a failed run, open it and select Retry. A time without a run can only be dismissed.',
+      Template:
+        'To repair a run, open it and select Retry or Run again. Only a success with the same values counts.',
+    },
+    dismiss: {
+      action: 'Dismiss',
+      title: 'Dismiss missing work of {{name}}',
+      effect:
+        'Select the work that is no longer needed. It stops counting as missing, and nothing runs. You can’t undo this.',
+      all: 'Select all',
+      refused: 'You can’t dismiss this: {{reason}}',
+    },
+  },
+  cannotRun: 'Can’t run now',
   next: 'next run {{when}}',
   when: {
+    event: 'On an event or argo submit',
     day: 'Every day at {{time}}',
     weekday: 'Every weekday at {{time}}',
     week: 'Every {{weekday}} at {{time}}',
     month: 'Monthly on day {{day}} at {{time}}',
   },
   empty: {
-    title: 'No schedules yet',
-    text: 'A schedule launches a pipeline at regular times. To create one, turn on “Repeat on a schedule” in the launch form.',
+    title: 'No jobs yet',
+    text: 'Jobs are schedules, CronWorkflows, and templates that events or argo submit start. To create a schedule, turn on “Repeat on a schedule” in the launch form.',
   },
-  incomplete: { title: 'No schedules to show' },
+  noSchedules: {
+    title: 'No schedules yet',
+    text: 'A schedule launches this pipeline at regular times.',
+  },
+  incomplete: { title: 'No jobs to show' },
   cron: {
     running: '{{number}} running',
     nextIf: 'may run {{when}}',
@@ -110,8 +159,8 @@ export const scheduleMessages = {
     },
   },
   noMatch: {
-    title: 'No schedule matches this search',
-    text: 'Clear the search to see all schedules.',
+    title: 'No job matches this search',
+    text: 'Clear the search to see all jobs.',
   },
   form: {
     every: 'How often',
@@ -134,13 +183,14 @@ export const scheduleMessages = {
   },
   one: {
     failed: 'Couldn’t load this schedule',
-    back: 'Back to schedules',
+    back: 'Back to jobs',
     noRequester: 'The requester is unknown',
     noRequesterText:
       'What this schedule launches was set outside Backstage, so its runs have no requester. Save it here to become the requester. Its author stays unknown until you change a value.',
     authors: 'Values chosen by',
     unknownAuthor: 'Somebody outside Backstage',
     next: 'Next runs',
+    nextCannotStart: 'None, until the job can start runs again.',
     nextNone: 'No upcoming runs.',
     nextSuspended:
       'The schedule is suspended. Nothing is launched until it’s resumed.',

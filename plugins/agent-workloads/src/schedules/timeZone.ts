@@ -40,3 +40,7 @@ function resolveZoneName(text: string): string | undefined {
     return undefined;
   }
 }
+
+/** The server may know time zones that this browser doesn't. */
+export const isKnownZone = (name: string): boolean =>
+  resolveZoneName(name) !== undefined;

@@ -1,6 +1,7 @@
 import { useApi } from '@backstage/core-plugin-api';
 import {
   ApiError,
+  type JobDismissal,
   type JobPage,
   type JobRef,
   type ListJobsQuery,
@@ -23,7 +24,7 @@ const ENDED_STATES: WorkloadState[] = ['Completed', 'Failed', 'Rejected'];
 /** Enough to see that a job gets slower. */
 const RUNS_PER_PAGE = 20;
 
-/** One page of schedules and CronWorkflows, live. */
+/** One page of jobs, live. */
 export function useJobs(query: ListJobsQuery) {
   return useLiveQuery(
     ['jobs', query],
@@ -53,8 +54,34 @@ export function useJob(
 /** For the job's own page, whose other parts reload when the job changes. */
 export function useFollowJob(ref: JobRef, live: { poll?: 'main' }) {
   const query = useJob(ref, live);
-  useInvalidateOnChange(query.data, 'runs', 'schedule', 'cron workflow');
+  useInvalidateOnChange(
+    query.data,
+    'runs',
+    'schedule',
+    'cron workflow',
+    'job times',
+  );
   return query;
+}
+
+/** The scheduled times of the last 30 days. They reload when the job changes. Loads nothing for a template. */
+export function useJobTimes({ cluster, namespace, kind, name }: JobRef) {
+  const ref = { cluster, namespace, kind, name };
+  return useLiveQuery(
+    ['job times', ref],
+    (api, options) => api.listJobTimes(ref, {}, options),
+    { enabled: kind !== 'Template' },
+  );
+}
+
+/** Dismisses missing times or failed runs of a job. */
+export function useDismiss(job: JobRef) {
+  const api = useApi(agentWorkloadsApiRef);
+  const invalidate = useInvalidate('job', 'jobs', 'job times');
+  return async (dismissal: JobDismissal): Promise<void> => {
+    await api.dismissJobFailures(job, dismissal);
+    invalidate();
+  };
 }
 
 /** What only a schedule has, live. Loads nothing for other jobs. */

@@ -1,13 +1,14 @@
-import { screen } from '@testing-library/react';
+import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { aSchedule } from '../../dev/examples';
-import { allJobs } from '../../dev/jobs';
+import { allJobs, aNightlyJob } from '../../dev/jobs';
+import { NEEDS_APPROVAL } from '../../dev/repairs';
 import { expectNoA11yProblems, renderPages } from '../__testUtils__';
 
 const NOW = Date.parse('2026-12-01T12:00:00Z');
 
-describe('SchedulesPage', () => {
-  it('shows schedules and CronWorkflows in one table, with their states', async () => {
+describe('JobsPage', () => {
+  it('shows schedules, CronWorkflows and templates in one table, with their states', async () => {
     const timing = { schedule: '*/30 6-18 * * 1-5' };
     const { container } = await renderPages('/schedules', {
       jobs: allJobs(),
@@ -23,18 +24,45 @@ describe('SchedulesPage', () => {
         /^backupCronWorkflow · infraCan’t start.*doesn't exist/,
         /^invoices.*Overdue.*has started no run/,
         /^sync.*Stuck18 running/,
-        /^export.*Failing.*out of memory.*Every hour; Every Monday.*normally UTC.*Failed/,
+        /^export.*Failing.*out of memory.*Every hourEvery Monday.*normally UTC.*Failed/,
         /^cleanup.*Healthy.*next run/,
         /^heartbeat.*Not checked.*excludedRuns.*@every 90s.*Not recorded/,
         /^migration.*Stopped/,
         /^reindex.*Suspended/,
         /^tax-report.*No result/,
+        /^resize-imagesTemplate.*Failing2 failed runs aren’t repaired.*argo submitNo runs/,
         /Schedule.*weekly-prices.*Every Monday at 6:00.*UTC/,
         /often.*Every 30 minutes, between 06:00.* Monday through Friday/,
       ].map(pattern => expect.stringMatching(pattern)),
     );
-    expect(screen.getByText('4 jobs have a problem.')).toBeVisible();
+    expect(screen.getByText('5 jobs have a problem.')).toBeVisible();
     await expectNoA11yProblems(container);
+  });
+
+  it.each([
+    [{ missingCount: 1 }, '1 day is missing'],
+    [{ missingCount: 2, isDaily: false }, '2 times are missing'],
+    [{ missingCount: undefined, message: 'load failed' }, 'load failed'],
+  ])('doesn’t show a healthy job with %j as green', async (change, text) => {
+    const whole = aNightlyJob({ name: 'whole', missingCount: undefined });
+    await renderPages('/schedules', { jobs: [whole, aNightlyJob(change)] });
+    expect(await screen.findByText(text)).toBeVisible();
+    const [green, other] = screen
+      .getAllByText('Healthy')
+      .map(label => label.parentElement);
+    expect(other?.style.color).not.toBe(green?.style.color);
+    expect(other?.firstChild).not.toEqual(green?.firstChild);
+  });
+
+  it('offers Run now only where it can work, and otherwise says why', async () => {
+    await renderPages('/schedules', { jobs: allJobs() });
+    await screen.findByRole('table');
+    expect(screen.getAllByText('Run now')).toEqual([
+      within(screen.getByLabelText('Run now: export')).getByText('Run now'),
+    ]);
+    const refused = within(screen.getByRole('row', { name: /^invoices/ }));
+    await userEvent.click(refused.getByText('Can’t run now'));
+    expect(await refused.findByText(NEEDS_APPROVAL)).toBeVisible();
   });
 
   it('names what it can’t read, warns only of a cluster, and doesn’t call the list empty', async () => {
@@ -52,12 +80,12 @@ describe('SchedulesPage', () => {
     expect(screen.getByRole('alert')).toHaveTextContent(
       /^[^:]*west: No answer$/,
     );
-    expect(screen.getByText('No schedules to show')).toBeVisible();
+    expect(screen.getByText('No jobs to show')).toBeVisible();
   });
 
   it('leads to the launch page with “Repeat” switched on if there are none', async () => {
     await renderPages('/schedules', { schedules: [] });
-    await screen.findByText('No schedules yet');
+    await screen.findByText('No jobs yet');
     const [, launch] = screen.getAllByRole('link', { name: 'Launch a run' });
     expect(launch).toHaveAttribute(
       'href',

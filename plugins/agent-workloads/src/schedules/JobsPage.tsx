@@ -1,10 +1,10 @@
-import { ScheduleList } from './ScheduleList';
+import { JobList } from './JobList';
 import { LaunchLink } from '../shared/components/LaunchLink';
 import { useLinks } from '../shared/hooks/useLinks';
 
-/** The schedules of all pipelines. */
-export const SchedulesPage = () => (
-  <ScheduleList
+/** The jobs of all pipelines. */
+export const JobsPage = () => (
+  <JobList
     emptyAction={<LaunchLink to={useLinks().launch({ repeat: 'true' })} />}
   />
 );

@@ -22,10 +22,11 @@ import { useJobs } from './useSchedules';
 
 const PAGE_SIZE = 25;
 
-/** The schedules and CronWorkflows, those with a problem first. The URL has the search and the page. */
-export const ScheduleList = (props: {
+/** The jobs, those with a problem first. The URL has the search and the page. */
+export const JobList = (props: {
+  /** A pipeline's page lists only its schedules and CronWorkflows, because it is its template's page. */
   scope?: Pick<ListJobsQuery, 'cluster' | 'namespace' | 'pipeline'>;
-  /** Offered if there are no schedules. */
+  /** Offered if there are no jobs. */
   emptyAction: ReactNode;
 }) => {
   const t = useText();
@@ -39,14 +40,15 @@ export const ScheduleList = (props: {
       ),
     );
   const query = useJobs({
-    ...props.scope,
+    ...(props.scope ?? { includeTemplates: true }),
     q: q || undefined,
     cursor,
     limit: PAGE_SIZE,
   });
   const pagination = useCursorPagination({ q, cursor }, setQuery);
   const { problemCount = 0, incomplete = [] } = query.data ?? {};
-  const noneText = q ? 'noMatch' : 'empty';
+  const emptyText = props.scope ? 'noSchedules' : 'empty';
+  const noneText = q ? 'noMatch' : emptyText;
   // Only a complete list proves that there is nothing.
   const noneTitle = incomplete.length > 0 ? 'incomplete' : noneText;
   const none = (

@@ -1,0 +1,133 @@
+import type {
+  JobTime,
+  JobView,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Link } from '@backstage/core-components';
+import Button from '@material-ui/core/Button';
+import { type ReactNode, useState } from 'react';
+import { ButtonRow } from '../shared/components/ButtonRow';
+import { Notice } from '../shared/components/Notice';
+import { RefText } from '../shared/components/RefText';
+import { useLinks } from '../shared/hooks/useLinks';
+import { useText } from '../shared/hooks/useText';
+import { useTimeFormat } from '../shared/hooks/useTimeFormat';
+import { DismissDialog, type MissingItem } from './DismissDialog';
+import { formatMissing } from './formatMissing';
+import { useZoneFormat } from './useZoneFormat';
+
+const SHOWN_ITEMS = 5;
+
+/** The notice of a job's missing times, which come oldest first. */
+export function MissingTimes(props: {
+  job: JobView;
+  times: readonly JobTime[];
+}) {
+  const { job, times } = props;
+  const t = useText();
+  const format = useZoneFormat(job.timeZone);
+  const items = times.map(({ time, state, run }) => ({
+    id: time,
+    title: job.isDaily ? format.date(time) : format.dateTime(time),
+    detail: t(`schedule.times.state.${state}`),
+    run,
+  }));
+  return (
+    <MissingNotice job={job} items={items.reverse()} count={items.length} />
+  );
+}
+
+/** The notice of a template's failed runs that nothing has repaired. Renders nothing if there are none. */
+export function UnrepairedRuns({ job }: { job: JobView }) {
+  const timeFormat = useTimeFormat();
+  const { unrepairedRuns = [], missingCount = unrepairedRuns.length } = job;
+  if (unrepairedRuns.length === 0) return null;
+  const items = unrepairedRuns.map(({ name, finishedAt }) => ({
+    id: name,
+    title: name,
+    detail: timeFormat.moment(finishedAt, Date.now()),
+    run: name,
+  }));
+  return <MissingNotice job={job} items={items} count={missingCount} />;
+}
+
+function MissingNotice(props: {
+  job: JobView;
+  /** Newest first. */
+  items: readonly MissingItem[];
+  count: number;
+  /** Beside Dismiss. */
+  children?: ReactNode;
+}) {
+  const { job, items, count } = props;
+  const { cluster, namespace, kind, refusals } = job;
+  const t = useText();
+  const links = useLinks();
+  const [isDismissing, setDismissing] = useState(false);
+  const lines: ReactNode[] = items
+    .slice(0, SHOWN_ITEMS)
+    .map(({ title, detail, run }) => (
+      <>
+        {run ? (
+          <Link
+            to={links.workload({ cluster, namespace, name: run })}
+            color="inherit"
+            underline="always"
+          >
+            {title}
+          </Link>
+        ) : (
+          title
+        )}{' '}
+        ({detail})
+      </>
+    ));
+  if (count > lines.length)
+    lines.push(
+      t('schedule.missing.more', { number: String(count - lines.length) }),
+    );
+  return (
+    <Notice
+      severity="warning"
+      title={formatMissing(t, job, count)}
+      gutterBottom
+    >
+      <ButtonRow gap={16}>
+        {lines.map((line, index) => (
+          <span key={index}>{line}</span>
+        ))}
+      </ButtonRow>
+      {kind !== 'CronWorkflow' && (
+        <p style={{ margin: '8px 0 0' }}>
+          {t(`schedule.missing.repair.${kind}`)}
+        </p>
+      )}
+      <ButtonRow style={{ marginTop: 12 }}>
+        {props.children}
+        {refusals?.dismiss ? (
+          <span>
+            <RefText
+              text={t('schedule.missing.dismiss.refused', {
+                reason: refusals.dismiss,
+              })}
+            />
+          </span>
+        ) : (
+          <Button
+            variant="outlined"
+            color="inherit"
+            onClick={() => setDismissing(true)}
+          >
+            {t('schedule.missing.dismiss.action')}
+          </Button>
+        )}
+      </ButtonRow>
+      {isDismissing && (
+        <DismissDialog
+          job={job}
+          items={items}
+          onClose={() => setDismissing(false)}
+        />
+      )}
+    </Notice>
+  );
+}
