@@ -51,6 +51,8 @@ export const ANNOTATIONS = {
   startOutcome: `${GROUP}/start-outcome`,
   /** On the workload of an outside run: `"true"` if the run had ended before `showAllRuns` was set. Nobody is notified about it. */
   imported: `${GROUP}/imported`,
+  /** On the workload of a scheduled run: the time zone that its schedule or CronWorkflow had. */
+  timeZone: `${GROUP}/time-zone`,
   /** On a Workflow: the S3 key prefix of its artifacts. */
   prefix: `${GROUP}/prefix`,
   /** On a WorkflowTemplate, JSON: the minimum approval rules. A workload can only make them stricter. */

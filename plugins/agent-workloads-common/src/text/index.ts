@@ -3,6 +3,7 @@ export * from './gateEndText';
 export * from './labelsOf';
 export * from './phrases';
 export * from './readText';
+export * from './scheduledTime';
 export * from './terminalCodes';
 export * from './timeText';
 export * from './writeYaml';

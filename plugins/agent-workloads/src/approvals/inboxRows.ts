@@ -54,7 +54,10 @@ export function toInboxRows(
           dossier,
           files,
           problem: preview?.problem,
-          values: dossier && connection ? listRowValues(dossier) : new Map(),
+          values:
+            dossier && connection
+              ? listRowValues(dossier, workload)
+              : new Map(),
         };
       });
   });

@@ -1,5 +1,8 @@
 import type { ReactNode } from 'react';
-import type { WorkloadSummary } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  formatScheduledTime,
+  type WorkloadSummary,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Link } from '@backstage/core-components';
 import { Facts } from '../shared/components/Facts';
 import { useLinks } from '../shared/hooks/useLinks';
@@ -9,7 +12,7 @@ import { CronRuns, isFolded } from './CronRuns';
 import { RowFacts } from './RowFacts';
 import { RowLines } from './RowLines';
 import type { RowValues } from './rowValues';
-import { getRunTitle } from './runTitle';
+import { getRunName, getRunTitle } from './runTitle';
 import { ValueFacts } from './ValueFacts';
 
 export type RowRun = Pick<
@@ -21,7 +24,7 @@ export type RowRun = Pick<
 /** The two lines of a run, in a table or a list. */
 export const RunLines = (props: {
   run: RowRun;
-  /** Default: `getRunTitle`. */
+  /** Default: `getRunTitle`, or the job's name if the row stands for several runs. */
   title?: string;
   /** Default: the run's page. */
   to?: string;
@@ -44,12 +47,15 @@ export const RunLines = (props: {
     ),
     // The row's own state is that of the latest attempt.
     state && t(getStateText({ state, standing })),
+    isFolded(run) && formatScheduledTime(run),
     isFolded(run) && <CronRuns run={run} />,
     values && values.size > 0 && <ValueFacts values={values} />,
   ];
   return (
     <RowLines
-      title={props.title ?? getRunTitle(run)}
+      title={
+        props.title ?? (isFolded(run) ? getRunName(run) : getRunTitle(run))
+      }
       to={props.to ?? links.workload(run)}
       facts={<RowFacts as="span" target={run.target} items={facts} />}
       details={details.some(Boolean) && <Facts items={details} />}

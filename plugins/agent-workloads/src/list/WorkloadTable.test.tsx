@@ -1,4 +1,5 @@
 import { screen, within } from '@testing-library/react';
+import userEvent from '@testing-library/user-event';
 import { aWorkload } from '../../dev/examples';
 import { renderPages } from '../__testUtils__';
 
@@ -81,4 +82,49 @@ it('leads an outside run with its template, and says nothing twice', async () =>
     'Deploy a serviceadmin (Argo) · owned by group:default/billingversion: 1.1',
     'Deploy a serviceadmin (Argo) · hotfixversion: 1.2 · force: true',
   ]);
+});
+
+describe('a scheduled run', () => {
+  const aNightlyRun = (changes: object = {}) =>
+    aWorkload(Date.now(), {
+      objective: 'etl-1799190000',
+      connection: {},
+      external: { workflowName: 'etl-1799190000', cronWorkflow: 'etl' },
+      scheduledTime: '2027-01-05T23:00:00Z',
+      timeZone: 'Europe/Berlin',
+      parameters: [{ name: 'date', value: '{{workflow.scheduledTime}}' }],
+      ...changes,
+    });
+  const TIME = '2027-01-06 00:00 Europe/Berlin';
+
+  it.each([
+    ['its job', {}, `${TIME} · etl`],
+    ['its own title', { objective: 'Load orders' }, `${TIME} · Load orders`],
+    [
+      'its job alone, if the row stands for several runs',
+      { cronRuns: { total: 3, failures: 0 } },
+      'etl',
+    ],
+  ])(
+    "has a row with its time in place of Argo's expression, and is titled with %s",
+    async (_, changes, name) => {
+      await renderPages('/', { workloads: [aNightlyRun(changes)] });
+      const row = await screen.findByRole('row', {
+        name: /date: 2027-01-06T00:00:00\+01:00/,
+      });
+      expect(within(row).getByRole('link', { name })).toBeVisible();
+      expect(row).toHaveTextContent(TIME);
+    },
+  );
+
+  it('has its time in the title of its page', async () => {
+    const run = aNightlyRun();
+    await renderPages('/', { workloads: [run] });
+    await userEvent.click(
+      await screen.findByRole('link', { name: `${TIME} · etl` }),
+    );
+    expect(
+      await screen.findByRole('heading', { name: `${TIME} · etl` }),
+    ).toBeVisible();
+  });
 });

@@ -24,7 +24,7 @@ import { RowLines } from './RowLines';
 import { RunLines } from './RunLines';
 import { RunList, getRunKey } from './RunList';
 import { RunState, RunProblem } from './RunState';
-import { formatPipeline } from './runTitle';
+import { formatPipeline, getTitleInJob } from './runTitle';
 
 /** The server's sort key for each column. */
 const SORT_KEYS = {
@@ -113,8 +113,7 @@ export const WorkloadTable = (props: {
       render: run => {
         const batch = findBatch(run, batches);
         const owner = !showsOwner && getOwner(run);
-        // On the page of a job, its name would lead every row.
-        const title = props.hidesPipeline ? run.objective : undefined;
+        const title = props.hidesPipeline ? getTitleInJob(run) : undefined;
         return batch ? (
           <RowLines
             title={run.objective}

@@ -19,7 +19,9 @@ export function findRowValues(
 ): ReadonlyMap<WorkloadSummary, RowValues> {
   const rows = runs.flatMap(run => {
     const { parameters } = run.matchedAttempt ?? run;
-    return parameters?.length ? { run, values: toRowValues(parameters) } : [];
+    return parameters?.length
+      ? { run, values: toRowValues(parameters, run) }
+      : [];
   });
   return new Map(
     rows.map(({ run, values }) => {

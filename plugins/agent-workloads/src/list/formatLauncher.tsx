@@ -5,7 +5,7 @@ import { EntityLink } from '../shared/components/EntityLink';
 import { hasTrigger, RunTrigger } from '../shared/components/RunTrigger';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
-import { getRunTitle } from './runTitle';
+import { getRunName } from './runTitle';
 
 /** Who or what launched a run. Undefined if that is unknown. */
 export function formatLauncher(
@@ -25,7 +25,7 @@ export function OutsideLauncher({ run }: { run: WorkloadSummary }) {
   const t = useText();
   const links = useLinks();
   const { cronWorkflow: name, creator } = run.external ?? {};
-  if (name === getRunTitle(run))
+  if (name === getRunName(run))
     return (
       <Link
         to={links.job({ ...run, kind: 'CronWorkflow', name })}

@@ -1,6 +1,6 @@
 import { toHeadline } from '../shared/format/headline';
 import type { RowValues } from './rowValues';
-import { getRunTitle, type TitledRun } from './runTitle';
+import { getRunName, getRunTitle, type TitledRun } from './runTitle';
 
 type Row = TitledRun & { name: string; target?: string };
 
@@ -30,7 +30,7 @@ export function findNeededIds<T extends Row>(
 /** A Workflow's name doesn't repeat the title that it starts with. */
 function getId(row: Row): string {
   const name = row.external?.workflowName;
-  const start = `${getRunTitle(row)}-`;
+  const start = `${getRunName(row)}-`;
   return name?.startsWith(start)
     ? name.slice(start.length)
     : (name ?? row.name);

@@ -1,6 +1,8 @@
 import {
+  fillScheduledTime,
   toSearchText,
   type GateDossier,
+  type ScheduledRun,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { shortenValue } from './shortenValue';
 
@@ -17,10 +19,10 @@ type Parameter = NonNullable<GateDossier['context']>['parameters'][number];
  * The value of each parameter at a gate. An inner group overrides an outer one and the run. A row has no room for an
  * explanation, so it leaves out values that are uncertain.
  */
-export function listRowValues({
-  context,
-  questions,
-}: Pick<GateDossier, 'context' | 'questions'>): RowValues {
+export function listRowValues(
+  { context, questions }: Pick<GateDossier, 'context' | 'questions'>,
+  run: ScheduledRun = {},
+): RowValues {
   const {
     inputs = [],
     groups = [],
@@ -51,6 +53,7 @@ export function listRowValues({
   ]);
   return toRowValues(
     [...names].map(name => ({ name, value: values.get(name) })),
+    run,
   );
 }
 
@@ -62,11 +65,14 @@ function getFixedValue({ value, source }: Parameter): string | undefined {
 /** Leaves out empty and masked values. */
 export function toRowValues(
   parameters: ReadonlyArray<{ name: string; value?: string }>,
+  run: ScheduledRun = {},
 ): RowValues {
   return new Map(
     parameters
       .flatMap(({ name, value }) =>
-        value && value !== MASK ? [[name, value] as const] : [],
+        value && value !== MASK
+          ? [[name, fillScheduledTime(value, run)] as const]
+          : [],
       )
       .slice(0, MAX_COMPARED),
   );

@@ -65,7 +65,12 @@ export const OverviewTab = ({ workload, attempt }: AttemptProps) => {
       {workload.external && (
         <RunAgainSection workload={workload} attempt={attempt} />
       )}
-      <RunValues attempt={query.data} spec={record?.spec} frame={Section} />
+      <RunValues
+        attempt={query.data}
+        spec={record?.spec}
+        run={workload}
+        frame={Section}
+      />
     </>
   );
 };

@@ -1,5 +1,6 @@
 import type { AgentWorkloadStatus } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
+  ANNOTATIONS,
   isFinalPhase,
   LABELS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -75,6 +76,7 @@ export function buildAttemptRecord(
       observed.workload,
       previous?.scheduledTime ?? observed.run?.scheduledTime,
     ),
+    timeZone: metadata.annotations?.[ANNOTATIONS.timeZone],
     ...(!observed.kind.isLaunched && {
       trigger: readTrigger(metadata),
       submitter: findSubmitter(observed.workload),

@@ -23,7 +23,11 @@ const OBJECT_NAME = /^[a-z0-9]([-.a-z0-9]*[a-z0-9])?$/;
 export function buildExternalWorkload(
   workflow: Workflow,
   { owner }: Connection,
-  { authors, isImported }: { authors: readonly string[]; isImported?: boolean },
+  {
+    authors,
+    isImported,
+    timeZone,
+  }: { authors: readonly string[]; isImported?: boolean; timeZone?: string },
 ): NewWorkload {
   const { namespace, name, uid } = workflow.metadata;
   const { email, username, subject } = readCreator(workflow);
@@ -44,6 +48,7 @@ export function buildExternalWorkload(
   const scheduledTime = readScheduledTime(workflow.metadata);
   const annotations = {
     ...(scheduledTime && { [SCHEDULED_TIME_ANNOTATION]: scheduledTime }),
+    ...(scheduledTime && timeZone && { [ANNOTATIONS.timeZone]: timeZone }),
     ...(authors.length > 0 && { [ANNOTATIONS.authors]: authors.join(',') }),
     ...(isImported && { [ANNOTATIONS.imported]: 'true' }),
   };

@@ -10,6 +10,8 @@ import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { hasErrorName } from '../../core/runtime/hasErrorName';
 import type { ExternalRunServices } from './services';
 import { buildExternalWorkload } from './buildExternalWorkload';
+import { readCronSchedules } from '../../core/domain/argo/cronWorkflow';
+import { readTrigger } from '../../core/domain/run/triggerLabels';
 
 /** Creates the workload that follows a Workflow, unless it exists. */
 export async function createExternalWorkload(
@@ -33,6 +35,7 @@ export async function createExternalWorkload(
   const workload = buildExternalWorkload(workflow, connection, {
     authors,
     isImported,
+    timeZone: findCronTimeZone(store, workflow),
   });
   try {
     // eslint-disable-next-line no-restricted-syntax -- This workload starts nothing, so it needs no admission.
@@ -44,4 +47,15 @@ export async function createExternalWorkload(
     )
       throw error;
   }
+}
+
+/** A schedule can have its own zone, with `CRON_TZ`. */
+function findCronTimeZone(
+  { cronWorkflows }: ClusterStore,
+  { metadata }: Workflow,
+): string | undefined {
+  const { cronWorkflow: name = '' } = readTrigger(metadata);
+  const cron = cronWorkflows.get({ namespace: metadata.namespace, name });
+  const [schedule] = (cron && readCronSchedules(cron).schedules) ?? [];
+  return schedule && 'timeZone' in schedule ? schedule.timeZone : undefined;
 }

@@ -89,6 +89,7 @@ export async function createScheduledWorkload(
   const [authorship] = listAuthoredValues(
     toLiveSchedule(ports.sealer, store, schedule),
   );
+  const { timeZone } = schedule.spec;
   const workload = {
     metadata: {
       ...metadata,
@@ -96,6 +97,7 @@ export async function createScheduledWorkload(
         ...annotations,
         ...toAuthorsAnnotation(authorship, by),
         [ANNOTATIONS.scheduledBy]: scheduledBy,
+        ...(timeZone && { [ANNOTATIONS.timeZone]: timeZone }),
       },
     },
     spec,

@@ -83,6 +83,15 @@ it('launches the workload in the name of the person who made the schedule', asyn
   expect(store.writes).toHaveLength(length);
 });
 
+it("gives the run the schedule's time zone", async () => {
+  const { pass, store } = aCluster({ spec: { timeZone: 'Europe/London' } });
+  await pass();
+  const [workload] = store.workloads.list();
+  expect(workload?.metadata.annotations?.[ANNOTATIONS.timeZone]).toBe(
+    'Europe/London',
+  );
+});
+
 describe('the series of a scheduled workload', () => {
   async function launch() {
     const { pass, store, now } = aCluster();

@@ -108,14 +108,23 @@ function Content(props: Props & { context: GateContext }) {
   const { attempt } = gate;
   const runValues = parameters.length > 0 && (
     <ContextPart title={t('gate.context.parameters')}>
-      <ValueList values={parameters} initialCount={Infinity} inner={inner} />
+      <ValueList
+        values={parameters}
+        initialCount={Infinity}
+        inner={inner}
+        run={workload}
+      />
       {foldedValues.length > 0 && (
         <LazyDetails
           summary={t('gate.context.routineDefaults', {
             count: foldedValues.length,
           })}
         >
-          <ValueList values={foldedValues} initialCount={Infinity} />
+          <ValueList
+            values={foldedValues}
+            initialCount={Infinity}
+            run={workload}
+          />
         </LazyDetails>
       )}
     </ContextPart>

@@ -1,6 +1,7 @@
 import type { ComponentType, ReactNode } from 'react';
 import type {
   AttemptView,
+  ScheduledRun,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Muted } from '../../shared/components/Muted';
@@ -12,6 +13,7 @@ import { RefText } from '../../shared/components/RefText';
 export const RunValues = (props: {
   attempt?: AttemptView;
   spec?: WorkloadDetail['spec'];
+  run?: ScheduledRun;
   isUnfolded?: boolean;
   frame: ComponentType<{ title: string; children: ReactNode }>;
 }) => {
@@ -29,6 +31,7 @@ export const RunValues = (props: {
       {values.length > 0 && (
         <ValueList
           values={values}
+          run={props.run}
           initialCount={SHOWN_RUN_VALUES}
           isUnfolded={isUnfolded}
         />

@@ -1,4 +1,8 @@
 import { makeStyles } from '@material-ui/core/styles';
+import {
+  fillScheduledTime,
+  type ScheduledRun,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Muted } from '../../shared/components/Muted';
 import { useShowMore } from '../../shared/hooks/useShowMore';
 import { useText } from '../../shared/hooks/useText';
@@ -41,6 +45,7 @@ export const ValueList = ({
   initialCount = INITIAL_COUNT,
   isUnfolded,
   inner = [],
+  run = {},
 }: {
   values: readonly GateValue[];
   initialCount?: number;
@@ -48,6 +53,8 @@ export const ValueList = ({
   isUnfolded?: boolean;
   /** The groups that are closer to the gate. Their steps may get another value under the same name. */
   inner?: GateContext['groups'];
+  /** Its scheduled time replaces Argo's expression, which only a run's own values can have. */
+  run?: ScheduledRun;
 }) => {
   const t = useText();
   const classes = useStyles();
@@ -83,7 +90,11 @@ export const ValueList = ({
             </Muted>
             <dd>
               {value !== undefined && (
-                <FoldedText text={value} isValue isUnfolded={isUnfolded} />
+                <FoldedText
+                  text={fillScheduledTime(value, run)}
+                  isValue
+                  isUnfolded={isUnfolded}
+                />
               )}
               {value === undefined && !source && (
                 <Muted as="i">{t('gate.proposal.noValue')}</Muted>

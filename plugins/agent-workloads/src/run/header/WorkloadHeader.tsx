@@ -26,6 +26,7 @@ import { AttemptSwitch } from '../AttemptSwitch';
 import { RunControls } from '../RunControls';
 import { RunUsage } from '../RunUsage';
 import { useHeaderValues } from './useHeaderValues';
+import { getRunTitle } from '../../list/runTitle';
 import { ValueFacts } from '../../list/ValueFacts';
 import { listApprovers } from './listApprovers';
 import { getPipelineRef } from '../../shared/getPipelineRef';
@@ -60,7 +61,9 @@ export const WorkloadHeader = (props: Props) => {
     ? t('common.waitingForYou')
     : t(getStateText(workload));
   const wait = attempt.attempt === workload.attempt ? workload.wait : undefined;
-  const title = headline || workload.name;
+  const title = workload.scheduledTime
+    ? toHeadline(getRunTitle({ ...workload, objective }))
+    : headline || workload.name;
   const { pipeline } = workload;
   const isNamedAsPipeline =
     !isRequest(workload) && [pipeline.title, pipeline.name].includes(title);

@@ -18,7 +18,7 @@ export function useHeaderValues(
   const { cluster, namespace, uid, connection } = workload;
   const view = useAttempt(workload, attempt).data;
   const parameters = (connection && view?.parameters) ?? [];
-  const values = toRowValues(parameters);
+  const values = toRowValues(parameters, workload);
   // A row shows the values that tell it from the pipeline's other runs.
   const { data, error } = useServerQuery(
     ['runs to compare', uid],
@@ -52,6 +52,6 @@ export function useHeaderValues(
     findRowValues([run, ...others])
       .get(run)
       ?.keys() ?? [];
-  const peers = others.map(row => toRowValues(row.parameters ?? []));
+  const peers = others.map(row => toRowValues(row.parameters ?? [], row));
   return pickRowValues(values, peers, [...inRow]);
 }

@@ -46,11 +46,13 @@ export class LiveSearchValues {
   get(snapshot: WorkloadSnapshot): SearchValues {
     const known = this.#known.get(snapshot);
     if (known !== undefined || isOnlyInArchive(snapshot)) return known ?? NONE;
-    const { kind, spec, workflow } = snapshot;
+    const { kind, spec, workflow, scheduledTime, timeZone } = snapshot;
     const values = toSearchValues(
       {
         kind,
         spec,
+        scheduledTime,
+        timeZone,
         ...(workflow &&
           kind.usesConnection && {
             parameters: listRunParameters(workflow),

@@ -349,6 +349,7 @@ export class LiveWorkloads {
         stored,
         recorded && readScheduledTime(recorded.metadata),
       ),
+      timeZone: metadata.annotations?.[ANNOTATIONS.timeZone],
       ...(!kind.isLaunched && {
         trigger: readTrigger(metadata),
         submitter: findSubmitter(stored),

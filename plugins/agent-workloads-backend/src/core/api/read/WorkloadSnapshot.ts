@@ -51,6 +51,8 @@ export interface WorkloadSnapshot {
   schedule?: string;
   /** The time that the run is for, in UTC. */
   scheduledTime?: string;
+  /** Of its CronWorkflow or schedule. */
+  timeZone?: string;
   /** What started an outside run, and who. Both come from Argo's labels. */
   trigger?: Trigger;
   submitter?: string;
@@ -120,6 +122,7 @@ export function toArchivedSnapshot(
     batch: record.batch,
     schedule: record.schedule,
     scheduledTime: record.scheduledTime,
+    timeZone: record.timeZone,
     trigger: record.trigger,
     submitter: record.submitter,
     archived: true,

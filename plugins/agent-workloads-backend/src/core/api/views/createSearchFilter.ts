@@ -40,7 +40,7 @@ function createTermFilter(
     return (
       isNamed ||
       workflowTemplateRef.name.includes(needle) ||
-      listSearchTexts(resource.name, spec).some(each =>
+      listSearchTexts(resource.name, snapshot).some(each =>
         toSearchText(each).includes(needle),
       ) ||
       Boolean(

@@ -78,6 +78,8 @@ export function toWorkloadSummary(
     target: snapshot.target?.(),
     batch: snapshot.batch,
     schedule: snapshot.schedule,
+    scheduledTime: snapshot.scheduledTime,
+    timeZone: snapshot.timeZone,
     connection: snapshot.kind.usesConnection
       ? {
           argoUrl: buildArgoUrl(

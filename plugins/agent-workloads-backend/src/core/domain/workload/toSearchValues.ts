@@ -1,6 +1,8 @@
 import {
   type AgentWorkloadSpec,
+  fillScheduledTime,
   isSecretValue,
+  type ScheduledRun,
   toSearchText,
   withoutTerminalCodes,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -18,7 +20,7 @@ const MAX_VALUE_LENGTH = 200;
 /** Bounds the memory of a run. */
 const MAX_VALUES = 256;
 
-interface Source {
+interface Source extends ScheduledRun {
   kind: Pick<RunKind, 'usesConnection'>;
   spec: AgentWorkloadSpec;
   /** With the defaults. Undefined if they aren't known. */
@@ -44,7 +46,7 @@ export function toSearchPair(pair: { name: string; value: string }): string {
  * left out, because the number of results would give it away letter by letter. `secrets` are the backend's own.
  */
 export function toSearchValues(
-  { kind, spec, parameters, listOtherValues }: Source,
+  { kind, spec, parameters, listOtherValues, ...run }: Source,
   secrets: readonly string[],
 ): SearchValues {
   const chosen = Object.entries(spec.orchestration.parameters ?? {}).map(
@@ -72,7 +74,9 @@ export function toSearchValues(
     if (!text || text.length > MAX_VALUE_LENGTH || isSecretValue(name, text))
       return [];
     const shown = withoutTerminalCodes(text);
-    return hasSecret(shown) ? [] : { name, value: shown };
+    return hasSecret(shown)
+      ? []
+      : { name, value: fillScheduledTime(shown, run) };
   });
   const limit = (texts: string[]) => [...new Set(texts)].slice(0, MAX_VALUES);
   return {

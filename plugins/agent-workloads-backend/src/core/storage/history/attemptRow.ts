@@ -80,6 +80,8 @@ export function toListColumns(
     {
       kind: getArchivedKind(record),
       spec: record.spec,
+      scheduledTime: record.scheduledTime,
+      timeZone: record.timeZone,
       parameters: getArchivedParameters(record),
       listOtherValues: () => [
         ...listStepValues(record.nodes),
@@ -97,7 +99,7 @@ export function toListColumns(
     started_at: record.startedAt ?? null,
     began_at: getAttemptBeginning(record),
     search: toStorable(
-      toSearchText(listSearchTexts(record.name, record.spec).join('\n')),
+      toSearchText(listSearchTexts(record.name, record).join('\n')),
     ),
     search_values: toStorable(values),
     search_pairs: toStorable(pairs),

@@ -52,6 +52,8 @@ export interface AttemptRecord extends AttemptKey {
   schedule?: string;
   /** The time that the run is for, in UTC. Absent unless a CronWorkflow or schedule started it, and in old rows. */
   scheduledTime?: string;
+  /** Of its CronWorkflow or schedule. Absent if unknown. */
+  timeZone?: string;
   pipeline: {
     name: string;
     kind: 'WorkflowTemplate' | 'ClusterWorkflowTemplate';
