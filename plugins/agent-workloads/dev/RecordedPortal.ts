@@ -40,6 +40,7 @@ import {
   RITA,
   WAITING,
 } from './examples';
+import { RUN_PREVIEW } from './backfills';
 import { foldCronRuns } from './jobRuns';
 import { hasProblem, toCronJob, toScheduleJob } from './jobs';
 import type { OutsideRun } from './outsideRun';
@@ -208,6 +209,8 @@ class Answers {
     if (path === '/emergency-stops')
       return { items: [], problems: [], canStop: false };
     if (path === '/setup') return this.#changes.setup ?? { sections: [] };
+    if (path.endsWith('/run-preview')) return RUN_PREVIEW;
+    if (path.endsWith('/backfills')) return { items: [] };
     if (path.endsWith('/containers')) return NONE;
     if (path.endsWith('/run-again')) return { approverProblems: [] };
     if (path.endsWith('/policy')) return this.#policy;

@@ -12,6 +12,7 @@ import { updateMessages } from './pipelines/updates/texts';
 import { policyMessages } from './policies/texts';
 import { controlMessages } from './run/controlTexts';
 import { workloadMessages } from './run/texts';
+import { backfillMessages } from './schedules/backfill/texts';
 import { scheduleMessages } from './schedules/texts';
 import { searchMessages } from './search/texts';
 import { setupMessages } from './setup/texts';
@@ -25,6 +26,7 @@ export const messages = {
   launch: launchMessages,
   batch: batchMessages,
   schedule: scheduleMessages,
+  backfill: backfillMessages,
   workload: workloadMessages,
   gate: gateMessages,
   approvals: approvalMessages,

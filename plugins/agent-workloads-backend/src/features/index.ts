@@ -1,4 +1,5 @@
 import { initAttestation } from './attestation/feature';
+import { initBackfills } from './backfills/feature';
 import { initBatches } from './batches/feature';
 import { initBudgets } from './budgets/feature';
 import { initCleanup } from './cleanup/feature';
@@ -31,6 +32,7 @@ export function initFeatures(
   signer: Signer | undefined,
 ): StartLimits {
   initAttestation(services, extensions, signer);
+  initBackfills(services, extensions);
   const budget = initBudgets(services, extensions);
   const batchQueue = initBatches(services, extensions);
   initCleanup(services, extensions);

@@ -5508,6 +5508,226 @@ export const spec = {
         }
       }
     },
+    "/cron-workflows/{cluster}/{namespace}/{name}/run-preview": {
+      "parameters": [
+        {
+          "name": "cluster",
+          "in": "path",
+          "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "namespace",
+          "in": "path",
+          "required": true,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "name",
+          "in": "path",
+          "required": true,
+          "description": "The Kubernetes resource name of the CronWorkflow.",
+          "schema": {
+            "type": "string",
+            "maxLength": 253
+          }
+        }
+      ],
+      "get": {
+        "operationId": "previewCronWorkflowRun",
+        "tags": [
+          "Schedules"
+        ],
+        "summary": "Preview Run now or a backfill",
+        "description": "Returns what to check before a CronWorkflow runs outside its schedule. It changes nothing.",
+        "responses": {
+          "200": {
+            "description": "How a run would affect the schedule.",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/CronWorkflowRunPreview"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
+    "/cron-workflows/{cluster}/{namespace}/{name}/backfills": {
+      "parameters": [
+        {
+          "name": "cluster",
+          "in": "path",
+          "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "namespace",
+          "in": "path",
+          "required": true,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "name",
+          "in": "path",
+          "required": true,
+          "description": "The Kubernetes resource name of the CronWorkflow.",
+          "schema": {
+            "type": "string",
+            "maxLength": 253
+          }
+        }
+      ],
+      "get": {
+        "operationId": "listCronWorkflowBackfills",
+        "tags": [
+          "Schedules"
+        ],
+        "summary": "List a CronWorkflow's backfills",
+        "description": "Returns the latest backfills of a CronWorkflow, with their progress.",
+        "responses": {
+          "200": {
+            "description": "The latest backfills.",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/BackfillList"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      },
+      "post": {
+        "operationId": "backfillCronWorkflow",
+        "tags": [
+          "Schedules"
+        ],
+        "summary": "Start a backfill",
+        "description": "Runs a CronWorkflow for past times of its schedule, oldest first and one at a time. The rules of `runCronWorkflow` apply, except that it waits for an active run under `Forbid` or `Replace`. The caller must be in the catalog. Returns 400 for a time that is in the future, repeated or not the schedule's, and 409 while the CronWorkflow has another active backfill.",
+        "parameters": [
+          {
+            "name": "Idempotency-Key",
+            "in": "header",
+            "required": true,
+            "description": "A unique value, such as a UUID, that makes the call safe to retry. The same user and key get the original backfill.",
+            "schema": {
+              "type": "string",
+              "minLength": 8,
+              "maxLength": 128
+            }
+          }
+        ],
+        "requestBody": {
+          "required": true,
+          "content": {
+            "application/json": {
+              "schema": {
+                "$ref": "#/components/schemas/BackfillRequest"
+              }
+            }
+          }
+        },
+        "responses": {
+          "200": {
+            "description": "The backfill.",
+            "content": {
+              "application/json": {
+                "schema": {
+                  "$ref": "#/components/schemas/Backfill"
+                }
+              }
+            }
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
+    "/cron-workflows/{cluster}/{namespace}/{name}/backfills/{id}/stop": {
+      "parameters": [
+        {
+          "name": "cluster",
+          "in": "path",
+          "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "namespace",
+          "in": "path",
+          "required": true,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "name",
+          "in": "path",
+          "required": true,
+          "description": "The Kubernetes resource name of the CronWorkflow.",
+          "schema": {
+            "type": "string",
+            "maxLength": 253
+          }
+        },
+        {
+          "name": "id",
+          "in": "path",
+          "required": true,
+          "description": "The ID of the backfill.",
+          "schema": {
+            "type": "string",
+            "pattern": "^[0-9a-f]{32}$"
+          }
+        }
+      ],
+      "post": {
+        "operationId": "stopCronWorkflowBackfill",
+        "tags": [
+          "Schedules"
+        ],
+        "summary": "Stop a backfill",
+        "description": "Starts no further time of a backfill. Its active run continues. The caller must have started the backfill, or be allowed to run the namespace's CronWorkflows.",
+        "responses": {
+          "200": {
+            "$ref": "#/components/responses/Requested"
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
     "/cron-workflows/{cluster}/{namespace}/{name}": {
       "parameters": [
         {
@@ -9700,6 +9920,13 @@ export const spec = {
               "type": "string"
             },
             "description": "Why the run's gates might never get their approvals, for example because its only approver chose its values."
+          },
+          "warnings": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "What else to check, as text for display, such as the `stopStrategy` of an outside run's CronWorkflow."
           },
           "steps": {
             "type": "string",
@@ -15000,6 +15227,10 @@ export const spec = {
                 "type": "string",
                 "description": "The name of the active workload beside which its `Forbid` or `Replace` allows no run."
               },
+              "allowsBackfill": {
+                "type": "boolean",
+                "description": "True if `activeRun` is the only reason for `run`. A backfill can start, and waits for it."
+              },
               "dismiss": {
                 "type": "string",
                 "description": "Why the caller can't dismiss its missing times or failed runs. Omitted in lists."
@@ -15354,7 +15585,182 @@ export const spec = {
               "activeRun": {
                 "type": "string",
                 "description": "The name of the active workload beside which its `Forbid` or `Replace` allows no run."
+              },
+              "allowsBackfill": {
+                "type": "boolean",
+                "description": "True if `activeRun` is the only reason for `run`. A backfill can start, and waits for it."
               }
+            }
+          }
+        }
+      },
+      "CronWorkflowRunPreview": {
+        "type": "object",
+        "description": "What to check before a CronWorkflow runs outside its schedule.",
+        "required": [
+          "concurrencyPolicy",
+          "warnings"
+        ],
+        "properties": {
+          "timeZone": {
+            "type": "string",
+            "description": "The time zone of its schedule. UTC is assumed if it is absent."
+          },
+          "concurrencyPolicy": {
+            "type": "string",
+            "enum": [
+              "Allow",
+              "Forbid",
+              "Replace"
+            ],
+            "description": "What Argo does if the run is still active at a scheduled time: run both, skip that time, or stop the run."
+          },
+          "nextRun": {
+            "type": "string",
+            "format": "date-time",
+            "description": "The next scheduled time. Absent while it is suspended or stopped, or if the backend can't tell."
+          },
+          "isPaused": {
+            "type": "boolean",
+            "description": "True while it is suspended or stopped, so that no scheduled run can be affected."
+          },
+          "usesScheduledTime": {
+            "type": "boolean",
+            "description": "Whether its steps or the templates that they call mention the scheduled time. Absent if the backend can't read them all."
+          },
+          "warnings": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "What else to check, as text for display, such as its `stopStrategy`."
+          }
+        }
+      },
+      "BackfillRequest": {
+        "type": "object",
+        "additionalProperties": false,
+        "description": "The times to run a CronWorkflow for.",
+        "required": [
+          "times"
+        ],
+        "properties": {
+          "times": {
+            "type": "array",
+            "minItems": 1,
+            "maxItems": 100,
+            "items": {
+              "type": "string",
+              "format": "date-time"
+            },
+            "description": "Past times of its schedule, in any order. `listJobTimes` returns them. A time that has already succeeded runs again."
+          }
+        }
+      },
+      "Backfill": {
+        "type": "object",
+        "description": "The runs of a CronWorkflow for past times of its schedule.",
+        "required": [
+          "id",
+          "state",
+          "startedBy",
+          "createdAt",
+          "times",
+          "canStop"
+        ],
+        "properties": {
+          "id": {
+            "type": "string",
+            "description": "The ID of the backfill."
+          },
+          "state": {
+            "type": "string",
+            "description": "- `Running`: it has times left, or its last run is active.\n- `Stopping`: it starts no further time, and waits for its active run.\n- `Completed`: every time has had its run, which may have failed.\n- `Stopped`: somebody stopped it.\n- `Aborted`: it may not continue, for the reason in `message`.\n",
+            "enum": [
+              "Running",
+              "Stopping",
+              "Completed",
+              "Stopped",
+              "Aborted"
+            ]
+          },
+          "message": {
+            "type": "string",
+            "description": "Why it waits or may not continue, as text for display."
+          },
+          "startedBy": {
+            "type": "string",
+            "description": "The entity ref of the user in whose name its runs start."
+          },
+          "stoppedBy": {
+            "type": "string",
+            "description": "The entity ref of the user who stopped it."
+          },
+          "createdAt": {
+            "type": "string",
+            "format": "date-time",
+            "description": "When it was started."
+          },
+          "finishedAt": {
+            "type": "string",
+            "format": "date-time",
+            "description": "When it ended."
+          },
+          "timeZone": {
+            "type": "string",
+            "description": "The time zone of the CronWorkflow's schedule. UTC is assumed if it is absent."
+          },
+          "canStop": {
+            "type": "boolean",
+            "description": "True if it is `Running` and the caller may stop it."
+          },
+          "times": {
+            "type": "array",
+            "description": "Its times, oldest first.",
+            "items": {
+              "type": "object",
+              "required": [
+                "time",
+                "state"
+              ],
+              "properties": {
+                "time": {
+                  "type": "string",
+                  "format": "date-time",
+                  "description": "The scheduled time, in UTC."
+                },
+                "state": {
+                  "type": "string",
+                  "enum": [
+                    "NotStarted",
+                    "Running",
+                    "Succeeded",
+                    "Failed",
+                    "Unknown"
+                  ],
+                  "description": "How the backfill's run for this time ended. `Unknown` means that it may have run, but no result was recorded. It isn't started again."
+                },
+                "run": {
+                  "type": "string",
+                  "description": "The name of the run's workload."
+                }
+              }
+            }
+          }
+        }
+      },
+      "BackfillList": {
+        "type": "object",
+        "description": "The latest backfills of a CronWorkflow.",
+        "required": [
+          "items"
+        ],
+        "properties": {
+          "items": {
+            "type": "array",
+            "description": "Up to five backfills, newest first. Only the first can be active.",
+            "items": {
+              "$ref": "#/components/schemas/Backfill"
             }
           }
         }

@@ -362,6 +362,14 @@ export type JobView = Schemas['Job'];
 export type JobRef = operations['getJob']['parameters']['path'];
 /** One page of the list of scheduled jobs. @public */
 export type JobPage = Schemas['JobPage'];
+/** What to check before a CronWorkflow runs outside its schedule. @public */
+export type CronWorkflowRunPreview = Schemas['CronWorkflowRunPreview'];
+/** The times to run a CronWorkflow for. @public */
+export type BackfillRequest = Schemas['BackfillRequest'];
+/** The runs of a CronWorkflow for past times of its schedule. @public */
+export type BackfillView = Schemas['Backfill'];
+/** The latest backfills of a CronWorkflow. @public */
+export type BackfillList = Schemas['BackfillList'];
 /** One scheduled time of a job, and what became of it. @public */
 export type JobTime = Schemas['JobTime'];
 /** The scheduled times of a job in a range. @public */

@@ -1622,6 +1622,93 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/cron-workflows/{cluster}/{namespace}/{name}/run-preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description The Kubernetes resource name of the CronWorkflow. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        /**
+         * Preview Run now or a backfill
+         * @description Returns what to check before a CronWorkflow runs outside its schedule. It changes nothing.
+         */
+        get: operations["previewCronWorkflowRun"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/cron-workflows/{cluster}/{namespace}/{name}/backfills": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description The Kubernetes resource name of the CronWorkflow. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        /**
+         * List a CronWorkflow's backfills
+         * @description Returns the latest backfills of a CronWorkflow, with their progress.
+         */
+        get: operations["listCronWorkflowBackfills"];
+        put?: never;
+        /**
+         * Start a backfill
+         * @description Runs a CronWorkflow for past times of its schedule, oldest first and one at a time. The rules of `runCronWorkflow` apply, except that it waits for an active run under `Forbid` or `Replace`. The caller must be in the catalog. Returns 400 for a time that is in the future, repeated or not the schedule's, and 409 while the CronWorkflow has another active backfill.
+         */
+        post: operations["backfillCronWorkflow"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/cron-workflows/{cluster}/{namespace}/{name}/backfills/{id}/stop": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description The Kubernetes resource name of the CronWorkflow. */
+                name: string;
+                /** @description The ID of the backfill. */
+                id: string;
+            };
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Stop a backfill
+         * @description Starts no further time of a backfill. Its active run continues. The caller must have started the backfill, or be allowed to run the namespace's CronWorkflows.
+         */
+        post: operations["stopCronWorkflowBackfill"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/cron-workflows/{cluster}/{namespace}/{name}": {
         parameters: {
             query?: never;
@@ -3219,6 +3306,8 @@ export interface components {
         RunAgainPreview: {
             /** @description Why the run's gates might never get their approvals, for example because its only approver chose its values. */
             approverProblems: string[];
+            /** @description What else to check, as text for display, such as the `stopStrategy` of an outside run's CronWorkflow. */
+            warnings?: string[];
             /**
              * @description Only for an outside run. `CurrentTemplate`: the new run uses today's template, with today's default for each value that the failed run didn't set. `Own`: it repeats the steps that the failed Workflow defines. `OwnWithReferences`: it does so too, but those steps call today's templates.
              * @enum {string}
@@ -5269,6 +5358,8 @@ export interface components {
                 run?: string;
                 /** @description The name of the active workload beside which its `Forbid` or `Replace` allows no run. */
                 activeRun?: string;
+                /** @description True if `activeRun` is the only reason for `run`. A backfill can start, and waits for it. */
+                allowsBackfill?: boolean;
                 /** @description Why the caller can't dismiss its missing times or failed runs. Omitted in lists. */
                 dismiss?: string;
             };
@@ -5426,7 +5517,89 @@ export interface components {
                 run?: string;
                 /** @description The name of the active workload beside which its `Forbid` or `Replace` allows no run. */
                 activeRun?: string;
+                /** @description True if `activeRun` is the only reason for `run`. A backfill can start, and waits for it. */
+                allowsBackfill?: boolean;
             };
+        };
+        /** @description What to check before a CronWorkflow runs outside its schedule. */
+        CronWorkflowRunPreview: {
+            /** @description The time zone of its schedule. UTC is assumed if it is absent. */
+            timeZone?: string;
+            /**
+             * @description What Argo does if the run is still active at a scheduled time: run both, skip that time, or stop the run.
+             * @enum {string}
+             */
+            concurrencyPolicy: "Allow" | "Forbid" | "Replace";
+            /**
+             * Format: date-time
+             * @description The next scheduled time. Absent while it is suspended or stopped, or if the backend can't tell.
+             */
+            nextRun?: string;
+            /** @description True while it is suspended or stopped, so that no scheduled run can be affected. */
+            isPaused?: boolean;
+            /** @description Whether its steps or the templates that they call mention the scheduled time. Absent if the backend can't read them all. */
+            usesScheduledTime?: boolean;
+            /** @description What else to check, as text for display, such as its `stopStrategy`. */
+            warnings: string[];
+        };
+        /** @description The times to run a CronWorkflow for. */
+        BackfillRequest: {
+            /** @description Past times of its schedule, in any order. `listJobTimes` returns them. A time that has already succeeded runs again. */
+            times: string[];
+        };
+        /** @description The runs of a CronWorkflow for past times of its schedule. */
+        Backfill: {
+            /** @description The ID of the backfill. */
+            id: string;
+            /**
+             * @description - `Running`: it has times left, or its last run is active.
+             *     - `Stopping`: it starts no further time, and waits for its active run.
+             *     - `Completed`: every time has had its run, which may have failed.
+             *     - `Stopped`: somebody stopped it.
+             *     - `Aborted`: it may not continue, for the reason in `message`.
+             * @enum {string}
+             */
+            state: "Running" | "Stopping" | "Completed" | "Stopped" | "Aborted";
+            /** @description Why it waits or may not continue, as text for display. */
+            message?: string;
+            /** @description The entity ref of the user in whose name its runs start. */
+            startedBy: string;
+            /** @description The entity ref of the user who stopped it. */
+            stoppedBy?: string;
+            /**
+             * Format: date-time
+             * @description When it was started.
+             */
+            createdAt: string;
+            /**
+             * Format: date-time
+             * @description When it ended.
+             */
+            finishedAt?: string;
+            /** @description The time zone of the CronWorkflow's schedule. UTC is assumed if it is absent. */
+            timeZone?: string;
+            /** @description True if it is `Running` and the caller may stop it. */
+            canStop: boolean;
+            /** @description Its times, oldest first. */
+            times: {
+                /**
+                 * Format: date-time
+                 * @description The scheduled time, in UTC.
+                 */
+                time: string;
+                /**
+                 * @description How the backfill's run for this time ended. `Unknown` means that it may have run, but no result was recorded. It isn't started again.
+                 * @enum {string}
+                 */
+                state: "NotStarted" | "Running" | "Succeeded" | "Failed" | "Unknown";
+                /** @description The name of the run's workload. */
+                run?: string;
+            }[];
+        };
+        /** @description The latest backfills of a CronWorkflow. */
+        BackfillList: {
+            /** @description Up to five backfills, newest first. Only the first can be active. */
+            items: components["schemas"]["Backfill"][];
         };
         /** @description When a schedule launches workloads. The fields are those of the resource AgentWorkloadSchedule. */
         ScheduleTiming: {
@@ -8425,6 +8598,119 @@ export interface operations {
                 namespace: string;
                 /** @description The Kubernetes resource name of the CronWorkflow. */
                 name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            200: components["responses"]["Requested"];
+            default: components["responses"]["Error"];
+        };
+    };
+    previewCronWorkflowRun: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description The Kubernetes resource name of the CronWorkflow. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description How a run would affect the schedule. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CronWorkflowRunPreview"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    listCronWorkflowBackfills: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description The Kubernetes resource name of the CronWorkflow. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description The latest backfills. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BackfillList"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    backfillCronWorkflow: {
+        parameters: {
+            query?: never;
+            header: {
+                /** @description A unique value, such as a UUID, that makes the call safe to retry. The same user and key get the original backfill. */
+                "Idempotency-Key": string;
+            };
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description The Kubernetes resource name of the CronWorkflow. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BackfillRequest"];
+            };
+        };
+        responses: {
+            /** @description The backfill. */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Backfill"];
+                };
+            };
+            default: components["responses"]["Error"];
+        };
+    };
+    stopCronWorkflowBackfill: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description The Kubernetes resource name of the CronWorkflow. */
+                name: string;
+                /** @description The ID of the backfill. */
+                id: string;
             };
             cookie?: never;
         };

@@ -66,7 +66,11 @@ import type {
   RunAgainRequest,
   RunEvent,
   ScheduleChange,
+  BackfillList,
+  BackfillRequest,
+  BackfillView,
   CronWorkflowPage,
+  CronWorkflowRunPreview,
   CronWorkflowView,
   JobDismissal,
   JobPage,
@@ -954,6 +958,44 @@ export class AgentWorkloadsClient {
     options: OnceOptions,
   ): Promise<RequestResult> {
     const route = '/cron-workflows/{cluster}/{namespace}/{name}/runs';
+    return this.#json('post', route, { path }, options);
+  }
+
+  /** Returns what to check before a CronWorkflow runs outside its schedule. */
+  previewCronWorkflowRun(
+    path: ScheduleRef,
+    options?: RequestOptions,
+  ): Promise<CronWorkflowRunPreview> {
+    const route = '/cron-workflows/{cluster}/{namespace}/{name}/run-preview';
+    return this.#json('get', route, { path }, options);
+  }
+
+  /** Returns the latest backfills of a CronWorkflow, with their progress. */
+  listCronWorkflowBackfills(
+    path: ScheduleRef,
+    options?: RequestOptions,
+  ): Promise<BackfillList> {
+    const route = '/cron-workflows/{cluster}/{namespace}/{name}/backfills';
+    return this.#json('get', route, { path }, options);
+  }
+
+  /** Runs a CronWorkflow for past times of its schedule, one at a time. The caller must be one of its namespace's operators. */
+  backfillCronWorkflow(
+    path: ScheduleRef,
+    body: BackfillRequest,
+    options: OnceOptions,
+  ): Promise<BackfillView> {
+    const route = '/cron-workflows/{cluster}/{namespace}/{name}/backfills';
+    return this.#json('post', route, { path, body }, options);
+  }
+
+  /** Starts no further time of a backfill. Its active run continues. */
+  stopCronWorkflowBackfill(
+    path: ScheduleRef & { id: string },
+    options?: RequestOptions,
+  ): Promise<RequestResult> {
+    const route =
+      '/cron-workflows/{cluster}/{namespace}/{name}/backfills/{id}/stop';
     return this.#json('post', route, { path }, options);
   }
 

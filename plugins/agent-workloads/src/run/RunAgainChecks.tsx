@@ -13,7 +13,7 @@ export const RunAgainChecks = ({ run }: { run: WorkloadSummary }) => {
   const t = useText();
   const { data, error } = useRunAgainPreview(run);
   const links = useLinks();
-  const { approverProblems = [], steps } = data ?? {};
+  const { approverProblems = [], warnings = [], steps } = data ?? {};
   const cron = steps !== 'CurrentTemplate' && run.external?.cronWorkflow;
   return (
     <>
@@ -39,6 +39,9 @@ export const RunAgainChecks = ({ run }: { run: WorkloadSummary }) => {
         <Notice severity="warning" title={t('control.runAgainPreview.failed')}>
           <RefText text={error.message} />
         </Notice>
+      )}
+      {warnings.length > 0 && (
+        <Notice severity="warning">{`${warnings.join('. ')}.`}</Notice>
       )}
       <NewerRunsNotices workload={run} found={data} isInDialog />
       {approverProblems.length > 0 && (

@@ -2,39 +2,35 @@ import type { CronWorkflowView } from '@agent-workloads/backstage-plugin-agent-w
 import { Link } from '@backstage/core-components';
 import Button from '@material-ui/core/Button';
 import { useState } from 'react';
-import { useNavigate } from 'react-router-dom';
 import { CommandSnippet } from '../shared/components/CommandSnippet';
-import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { Muted } from '../shared/components/Muted';
 import { RefText } from '../shared/components/RefText';
 import { formatArgoCommand } from '../shared/format/formatArgoCommand';
 import { useFindPipeline } from '../shared/hooks/useFindPipeline';
 import { toPipelineKey, useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
-import { newIdempotencyKey } from '../shared/idempotencyKey';
-import { useScheduleActions } from './useSchedules';
+import {
+  canOpenRunNow,
+  RunNowDialog,
+  type RunnableCron,
+} from './backfill/RunNowDialog';
 
 type Props = { cron: CronWorkflowView };
 
 const REFUSAL_ID = 'run-now-refusal';
 
-/** Runs a CronWorkflow once, and opens that run. */
+/** Opens the dialog that runs a CronWorkflow now, or for past times. */
 export function RunNowButton({
   cron,
   isInRow,
 }: {
-  cron: Pick<CronWorkflowView, 'cluster' | 'namespace' | 'name' | 'refusals'>;
+  cron: RunnableCron;
   isInRow?: boolean;
 }) {
-  const { cluster, namespace, name } = cron;
+  const { name } = cron;
   const t = useText();
-  const links = useLinks();
-  const navigate = useNavigate();
-  const { runCronWorkflow } = useScheduleActions();
-  // Set while the dialog is open, so that a second click starts no second run.
-  const [idempotencyKey, setIdempotencyKey] = useState<string>();
+  const [isOpen, setIsOpen] = useState(false);
   const action = t('schedule.action.run');
-  const refusal = cron.refusals?.run;
   return (
     <>
       <Button
@@ -42,28 +38,15 @@ export function RunNowButton({
         size={isInRow ? 'small' : 'medium'}
         color="primary"
         aria-label={isInRow ? t('control.title', { action, name }) : undefined}
-        disabled={refusal !== undefined}
-        aria-describedby={refusal && REFUSAL_ID}
-        onClick={() => setIdempotencyKey(newIdempotencyKey())}
+        disabled={!canOpenRunNow(cron)}
+        aria-describedby={
+          cron.refusals?.run && !isInRow ? REFUSAL_ID : undefined
+        }
+        onClick={() => setIsOpen(true)}
       >
         {action}
       </Button>
-      {idempotencyKey && (
-        <ConfirmDialog
-          title={t('control.title', { action, name })}
-          action={action}
-          onConfirm={async () => {
-            const run = await runCronWorkflow(cron, idempotencyKey);
-            if (!run.workload) throw new Error(run.message);
-            navigate(
-              links.workload({ cluster, namespace, name: run.workload }),
-            );
-          }}
-          onClose={() => setIdempotencyKey(undefined)}
-        >
-          {t('schedule.effect.runCronWorkflow')}
-        </ConfirmDialog>
-      )}
+      {isOpen && <RunNowDialog cron={cron} onClose={() => setIsOpen(false)} />}
     </>
   );
 }
@@ -77,7 +60,14 @@ export function RunNowRefusal({ cron, reason }: Props & { reason: string }) {
   return (
     <div style={{ marginBottom: 16, overflowWrap: 'anywhere' }}>
       <Muted id={REFUSAL_ID}>
-        <RefText text={t('schedule.refused.runCronWorkflow', { reason })} />{' '}
+        <RefText
+          text={t(
+            canOpenRunNow(cron)
+              ? 'backfill.onlyBackfill'
+              : 'schedule.refused.runCronWorkflow',
+            { reason },
+          )}
+        />{' '}
         {command && t('schedule.cron.one.submit', { cluster: cron.cluster })}
       </Muted>
       {command && <CommandSnippet commands={[command]} />}

@@ -19,6 +19,7 @@ import { useText } from '../shared/hooks/useText';
 import { useTimeFormat } from '../shared/hooks/useTimeFormat';
 import { useWorkloadRef } from '../shared/hooks/useWorkloadRef';
 import { StopBanner } from '../stop/StopBanner';
+import { BackfillProgress } from './backfill/BackfillProgress';
 import { RunNowButton, RunNowRefusal } from './CronWorkflowControls';
 import { formatSchedule } from './formatSchedule';
 import { JobDetails } from './JobDetails';
@@ -118,6 +119,7 @@ function JobContent(props: { jobRef: JobRef; schedule?: ScheduleView }) {
         </Notice>
       )}
       {schedule && <ScheduleDifferences schedule={schedule} />}
+      {runnable && <BackfillProgress cron={runnable} />}
       <JobRuns scope={scope}>
         {job?.isExcluded && job.state !== 'NotChecked' && (
           <Muted>{t('schedule.cron.one.excluded')}</Muted>

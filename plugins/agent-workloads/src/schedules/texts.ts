@@ -241,8 +241,6 @@ export const scheduleMessages = {
   },
   effect: {
     run: 'Launches one run, in addition to the scheduled ones. You become the requester.',
-    runCronWorkflow:
-      'Starts one run with the CronWorkflow’s current steps and values, whatever its schedule says. If it reaches a gate, you can’t approve it.',
     edit: 'Changing the timing keeps the requester. If you save an active schedule unchanged, you become its requester.',
     suspend:
       'Nothing is launched until the schedule is resumed. Active runs continue.',

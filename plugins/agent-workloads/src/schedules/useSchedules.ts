@@ -168,8 +168,6 @@ export function useScheduleActions() {
         { generation: schedule.generation },
         { idempotencyKey },
       ),
-    runCronWorkflow: (cron: Omit<JobRef, 'kind'>, idempotencyKey: string) =>
-      api.runCronWorkflow(cron, { idempotencyKey }),
     async remove(schedule: ScheduleView) {
       const { changed, message } = await api.deleteSchedule(
         schedule,

@@ -15,6 +15,7 @@ import { previewRunAgain } from '../../core/api/gates/previewRunAgain';
 import type { RetryServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { findOutsideRun } from './operators/OutsideRun';
+import { previewCronRun } from './operators/previewCronRun';
 import { previewResubmission, resubmitRun } from './operators/resubmitRun';
 import {
   previewOutsideRetry,
@@ -93,6 +94,12 @@ function addRoutes(
         resultMeta,
       };
     }),
+  );
+  router.get(
+    '/cron-workflows/:cluster/:namespace/:name/run-preview',
+    read((req, caller) =>
+      previewCronRun({ ...services, ...caller }, parseObjectRefParams(req)),
+    ),
   );
   router.post(
     '/cron-workflows/:cluster/:namespace/:name/runs',

@@ -1,1 +1,10 @@
-export { findRunNowRefusals, isOperator } from './operators/runCronWorkflow';
+export {
+  authorizeCronRun,
+  findRunNowRefusals,
+  isOperator,
+  readCronWorkflow,
+  submitCronRun,
+  type CronRequest,
+} from './operators/runCronWorkflow';
+export { toRepairTarget, withRequestName } from './operators/writeRepair';
+export type { RepairServices } from './services';

@@ -1,3 +1,8 @@
+import {
+  aBackfill,
+  PAST_TIME,
+} from '../../features/backfills/__testUtils__/aBackfill';
+import { BackfillStore } from '../../features/backfills/BackfillStore';
 import { aCronWorkflow } from '../../features/jobs/__testUtils__/aCronWorkflow';
 import { aConnectedNamespace } from '../../testUtils/aConnectedNamespace';
 import type { CallerKind } from './callers';
@@ -113,6 +118,16 @@ const cronWorkflow = ({ store }: BusyPortal): Call => {
   store.cronWorkflows.receive(aCronWorkflow(path, {}, { conditions }), false);
   return { path };
 };
+/** Stores a backfill of the CronWorkflow `backup`, and returns its ID. It has ended, so that another can start. */
+export async function addBackfill(
+  { backend, store }: BusyPortal,
+  namespace: string,
+): Promise<string> {
+  const backfill = aBackfill(namespace);
+  const ended = { ...backfill, finishedAt: backfill.createdAt };
+  await new BackfillStore(backend.services.db).create(store.clusterUid, ended);
+  return backfill.id;
+}
 const schedule = { path: { name: 'nightly' } };
 const run =
   (name: string, parts: Call = {}) =>
@@ -332,6 +347,18 @@ export const ACCESS_RULES: Record<string, AccessRule> = {
     reveals: ['artifact.read'],
   },
   runCronWorkflow: users(['read', 'create'], cronWorkflow),
+  previewCronWorkflowRun: anyone(['read'], cronWorkflow),
+  listCronWorkflowBackfills: anyone(['read'], cronWorkflow),
+  backfillCronWorkflow: users(['read', 'create'], portal => ({
+    ...cronWorkflow(portal),
+    body: { times: [PAST_TIME] },
+  })),
+  stopCronWorkflowBackfill: users(['read'], async portal => ({
+    path: {
+      ...cronWorkflow(portal).path,
+      id: await addBackfill(portal, 'jobs-b'),
+    },
+  })),
   listSchedules: list(['read']),
   getSchedule: anyone(['read'], schedule),
   createSchedule: users(['schedule', 'create'], ({ launch }) => ({

@@ -189,6 +189,10 @@ export const NAMESPACE_RULES: Record<string, NamespaceRule> = {
   createBatch: onlyEnvironments(LAUNCH),
 
   runCronWorkflow: RUN_CRON_WORKFLOW,
+  backfillCronWorkflow: RUN_CRON_WORKFLOW,
+  previewCronWorkflowRun: CRON_WORKFLOW,
+  listCronWorkflowBackfills: CRON_WORKFLOW,
+  stopCronWorkflowBackfill: CRON_WORKFLOW,
   getJob: CRON_WORKFLOW,
   getCronWorkflow: CRON_WORKFLOW,
   createSchedule: LAUNCH,

@@ -1,4 +1,5 @@
-import { ACCESS_RULES } from './accessRules';
+import { PAST_TIME } from '../../features/backfills/__testUtils__/aBackfill';
+import { ACCESS_RULES, addBackfill } from './accessRules';
 import type { Operation } from './listOperations';
 import type { BusyPortal } from './startBusyPortal';
 import type { Call } from './startPortal';
@@ -17,6 +18,10 @@ export async function prepareCall(
   { id }: Operation,
   connection: object | undefined,
 ): Promise<Call> {
+  if (id === 'backfillCronWorkflow')
+    return { path: { name: 'backup' }, body: { times: [PAST_TIME] } };
+  if (id === 'stopCronWorkflowBackfill')
+    return { path: { name: 'backup', id: await addBackfill(portal, 'demo') } };
   if (/CronWorkflow|Job/.test(id))
     return { path: { kind: 'CronWorkflow', name: 'backup' } };
   if (connection && id in REFUSED_BODIES)

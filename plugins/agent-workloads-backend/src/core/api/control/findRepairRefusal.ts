@@ -53,6 +53,17 @@ export function findRepairRefusal(
   request: RepairRequest,
   workflow: Workflow,
 ): Error | undefined {
+  const refusal = findRuleRefusal(request, workflow);
+  if (refusal) return refusal;
+  const busy = findConcurrencyRefusal(request.store, workflow);
+  return busy ? new ConflictError(busy) : undefined;
+}
+
+/** The same without `concurrencyPolicy`, for a caller that can wait for the active run. */
+export function findRuleRefusal(
+  request: RepairRequest,
+  workflow: Workflow,
+): Error | undefined {
   const { store, connection, person } = request;
   const denial = findOperatorDenial(request);
   if (denial || !person) return denial;
@@ -66,8 +77,7 @@ export function findRepairRefusal(
   const refusal =
     (!showsRunsOf(listSeriesNames(workflow), connection) &&
       "The namespace's excludedRuns leaves out its runs, so Backstage could neither show nor stop this one") ||
-    findApprovalRefusal(workflow, { connection, lookup }, person) ||
-    findConcurrencyRefusal(store, workflow);
+    findApprovalRefusal(workflow, { connection, lookup }, person);
   return refusal ? new ConflictError(refusal) : undefined;
 }
 

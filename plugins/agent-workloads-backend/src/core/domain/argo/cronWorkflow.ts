@@ -22,6 +22,8 @@ export interface CronWorkflow {
     concurrencyPolicy?: 'Allow' | 'Forbid' | 'Replace';
     /** An expression that Argo evaluates at each scheduled time. */
     when?: string;
+    /** Argo evaluates it whenever a run of the CronWorkflow ends, whoever started that. */
+    stopStrategy?: { expression?: string } | null;
     workflowSpec?: ArgoWorkflowSpec;
     workflowMetadata?: Pick<
       ObjectMeta,
@@ -32,6 +34,9 @@ export interface CronWorkflow {
     /** `Stopped` once its `stopStrategy` has applied. */
     phase?: '' | 'Active' | 'Stopped';
     active?: Array<{ name: string; uid: string }> | null;
+    /** The counters that `stopStrategy` can use. */
+    succeeded?: number;
+    failed?: number;
     /** Of the last run that Argo submitted. A skipped time leaves no trace. */
     lastScheduledTime?: string | null;
     conditions?: Array<{

@@ -9,6 +9,7 @@ import { findRerunRefusal } from '../../../core/api/control/describeOutsideRun';
 import type { Workflow } from '../../../core/domain/argo/types';
 import { listQuorumApprovers } from '../../../core/domain/gate/requirements';
 import { buildResubmittedWorkflow } from '../../../core/domain/workload/repairs/buildNewWorkflow';
+import { listStopWarnings } from './listStopWarnings';
 import { findNewerRuns, inheritFromRun, type OutsideRun } from './OutsideRun';
 import {
   createRepairWorkflow,
@@ -33,7 +34,9 @@ export async function previewResubmission(
       authors,
     })),
   );
+  const warnings = listStopWarnings(run.store, failed);
   return {
+    ...(warnings.length > 0 && { warnings }),
     approverProblems: [...new Set(checks.flatMap(({ problems }) => problems))],
     steps: describeSteps(failed),
     ...(await findNewerRuns(context, run, failed)),

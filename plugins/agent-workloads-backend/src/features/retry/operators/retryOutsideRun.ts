@@ -23,6 +23,7 @@ import { keepFailedLogs } from '../keepFailedLogs';
 import { listStepWarnings } from '../listRetryWarnings';
 import { planReset, type ResetPlan } from '../planReset';
 import { formatWait } from '../podCleanup';
+import { listStopWarnings } from './listStopWarnings';
 import { findNewerRuns, inheritFromRun, type OutsideRun } from './OutsideRun';
 import { toRepairTarget, writeRepair } from './writeRepair';
 import type { RetryServices } from '../services';
@@ -54,6 +55,7 @@ export async function previewOutsideRetry(
   const warnings = [
     plan.warning ?? [],
     listStepWarnings(plan.failed, plan.reset),
+    listStopWarnings(run.store, plan.failed),
   ].flat();
   return {
     attempt,

@@ -14,16 +14,22 @@ import {
   findActiveWorkload,
   findOperatorDenial,
   findRepairRefusal,
+  findRuleRefusal,
   type RepairRequest,
 } from '../../../core/api/control/findRepairRefusal';
 import type { CronWorkflow } from '../../../core/domain/argo/cronWorkflow';
+import type { Workflow } from '../../../core/domain/argo/types';
 import { listCreatorValues } from '../../../core/domain/run/creatorLabels';
 import { buildSubmittedWorkflow } from '../../../core/domain/workload/repairs/buildNewWorkflow';
 import { getClusterOrThrow } from '../../../core/kube/Clusters';
-import { findKnownConnection } from '../../../core/kube/namespaces/getConnection';
+import type { ClusterStore } from '../../../core/kube/ClusterStore';
+import {
+  findKnownConnection,
+  getConnection,
+} from '../../../core/kube/namespaces/getConnection';
 import { requireNamespace } from '../../../core/kube/namespaces/requireNamespace';
 import type { CallContext } from '../../../core/api/callers/CallerResolver';
-import type { RetryServices } from '../services';
+import type { RepairServices, RetryServices } from '../services';
 import { assertOperator } from './OutsideRun';
 import {
   createRepairWorkflow,
@@ -31,12 +37,33 @@ import {
   withRequestName,
 } from './writeRepair';
 
+/** An operator's request to run a CronWorkflow. */
+export interface CronRequest extends RepairRequest {
+  cron: CronWorkflow;
+  by: string;
+}
+
 /** Submits a CronWorkflow's Workflow, as `argo submit --from` does. */
 export async function runCronWorkflow(
   context: CallContext<RetryServices>,
   ref: WorkloadRef,
   idempotencyKey: string,
 ): Promise<RequestResult> {
+  const request = await authorizeCronRun(context, ref);
+  const { cron, by } = request;
+  const workflow = withRequestName(
+    buildSubmittedWorkflow(cron, context.clock.now()),
+    [by, cron.metadata.uid, idempotencyKey],
+  );
+  return submitCronRun(context, request, workflow);
+}
+
+/** Throws unless the CronWorkflow exists, and the caller may read it. */
+export async function readCronWorkflow(
+  context: CallContext<Pick<RetryServices, 'clusters' | 'permissions'>>,
+  ref: WorkloadRef,
+  access: 'read' | 'write',
+): Promise<{ store: ClusterStore; cron: CronWorkflow }> {
   const store = getClusterOrThrow(context.clusters, ref.cluster);
   const { readable } = await context.permissions.authorize(
     context.credentials,
@@ -48,20 +75,47 @@ export async function runCronWorkflow(
   const isHidden = () => !readable.includes({ ...ref, owner });
   const notFound = () =>
     new NotFoundError(`CronWorkflow ${toResourceRef(ref)} was not found`);
-  requireNamespace(store, ref.namespace, 'write', { isHidden, notFound });
+  if (access === 'write')
+    requireNamespace(store, ref.namespace, access, { isHidden, notFound });
+  if (isHidden() || !getConnection(store, ref.namespace)) throw notFound();
   const cron = store.cronWorkflows.get(ref);
-  if (!cron || isHidden()) throw notFound();
+  if (!cron) {
+    requireNamespace(store, ref.namespace, 'read', {
+      kinds: ['cronWorkflows'],
+    });
+    throw notFound();
+  }
+  return { store, cron };
+}
+
+/** Throws unless the caller is an operator of the CronWorkflow's namespace. Its Workflow can still be refused. */
+export async function authorizeCronRun(
+  context: CallContext<
+    Pick<
+      RetryServices,
+      'callers' | 'clusters' | 'namespacePermissions' | 'permissions'
+    >
+  >,
+  ref: WorkloadRef,
+): Promise<CronRequest> {
+  const { cron } = await readCronWorkflow(context, ref, 'write');
   const request = await resolveRequest(context, ref, { fresh: true });
   if (!request)
     throw new ConflictError(
       `The connection of ${ref.namespace} has no operators. Use argo submit --from cronwf/${ref.name}`,
     );
-  const by = assertOperator(request);
-  const workflow = withRequestName(
-    buildSubmittedWorkflow(cron, context.clock.now()),
-    [by, cron.metadata.uid, idempotencyKey],
-  );
-  const earlier = await findEarlierResult(context, request, workflow);
+  return { ...request, cron, by: assertOperator(request) };
+}
+
+/** Creates the Workflow, unless one with its name was created before. `prepare` runs right before the write. */
+export async function submitCronRun(
+  services: RepairServices,
+  request: CronRequest,
+  workflow: Workflow,
+  prepare?: () => Promise<void>,
+): Promise<RequestResult> {
+  const { cron, by } = request;
+  const earlier = await findEarlierResult(services, request, workflow);
   if (earlier) return earlier;
   const refusal = findRepairRefusal(request, workflow);
   if (refusal) throw refusal;
@@ -73,7 +127,7 @@ export async function runCronWorkflow(
     authors: [],
     authorLabels,
   };
-  return createRepairWorkflow(context, request, { workflow, repair });
+  return createRepairWorkflow(services, request, { workflow, repair }, prepare);
 }
 
 /** Why the caller can't run a CronWorkflow now. Undefined if its namespace has no operators. */
@@ -88,13 +142,15 @@ export async function findRunNowRefusals(
   cron: CronWorkflow,
 ): Promise<CronWorkflowView['refusals']> {
   const request = await resolveRequest(context, ref, { fresh: false });
+  if (!request) return undefined;
   const workflow = buildSubmittedWorkflow(cron, context.clock.now());
-  return (
-    request && {
-      run: findRepairRefusal(request, workflow)?.message,
-      activeRun: findActiveWorkload(request.store, workflow),
-    }
-  );
+  const activeRun = findActiveWorkload(request.store, workflow);
+  return {
+    run: findRepairRefusal(request, workflow)?.message,
+    activeRun,
+    ...(activeRun &&
+      !findRuleRefusal(request, workflow) && { allowsBackfill: true }),
+  };
 }
 
 /** Whether the caller may repair the jobs of a namespace. A job can still be refused. */

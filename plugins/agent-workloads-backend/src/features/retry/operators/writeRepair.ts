@@ -17,8 +17,7 @@ import type { Repair } from '../../../core/domain/workload/repairs/Repair';
 import type { StopTarget } from '../../../core/domain/workload/storedStops';
 import { hasErrorName } from '../../../core/runtime/hasErrorName';
 import type { WorkflowKey } from '../../../core/storage/RepairStore';
-import type { CallContext } from '../../../core/api/callers/CallerResolver';
-import type { RetryServices } from '../services';
+import type { RepairServices } from '../services';
 import { createExternalWorkload, getPipelineName } from '../../externalRuns';
 
 const SUFFIX_LENGTH = 8;
@@ -41,7 +40,7 @@ export function withRequestName(
 
 /** The answer to a request that has already created its Workflow. */
 export async function findEarlierResult(
-  { repairs }: CallContext<RetryServices>,
+  { repairs }: RepairServices,
   { store }: RepairRequest,
   { metadata }: Workflow,
 ): Promise<RequestResult | undefined> {
@@ -73,7 +72,7 @@ export function toRepairTarget(
 
 /** Stores the repair, and then creates or replaces its Workflow. `prepare` runs between the two. */
 export async function writeRepair(
-  context: CallContext<RetryServices>,
+  context: RepairServices,
   request: RepairRequest,
   { workflow, repair }: { workflow: Workflow; repair: Repair },
   prepare?: () => Promise<void>,
@@ -141,7 +140,7 @@ export async function writeRepair(
 
 /** A run that the cache may not have yet, because it is about to be written or just was. */
 async function findOtherRequest(
-  { repairs, clock }: CallContext<RetryServices>,
+  { repairs, clock }: RepairServices,
   { store }: RepairRequest,
   key: WorkflowKey,
   cronWorkflow: string,
@@ -164,11 +163,12 @@ async function findOtherRequest(
 
 /** Creates a Workflow, unless a simultaneous request with the same name was faster. */
 export function createRepairWorkflow(
-  context: CallContext<RetryServices>,
+  context: RepairServices,
   request: RepairRequest,
   write: { workflow: Workflow; repair: Repair },
+  prepare?: () => Promise<void>,
 ): Promise<RequestResult> {
-  return writeRepair(context, request, write).catch(async error => {
+  return writeRepair(context, request, write, prepare).catch(async error => {
     const earlier =
       hasErrorName(error, 'ConflictError') &&
       (await findEarlierResult(context, request, write.workflow));

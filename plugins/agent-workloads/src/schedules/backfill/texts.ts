@@ -1,0 +1,73 @@
+export const backfillMessages = {
+  failed: 'Couldn’t check this CronWorkflow',
+  timesFailed: 'Couldn’t load the job’s times',
+  mode: {
+    label: 'What to run it for',
+    missing: 'Missing times ({{number}})',
+    range: 'Other past times',
+    now: 'Now',
+  },
+  now: 'Starts one run with the CronWorkflow’s current steps and values. It isn’t for one of the schedule’s times, so it repairs no missing time. If it reaches a gate, you can’t approve it.',
+  effect:
+    'The times run oldest first and one at a time, with the CronWorkflow’s current steps and values. If a run reaches a gate, you can’t approve it.',
+  start: 'Start backfill',
+  from: 'From',
+  until: 'To (optional)',
+  days: 'Choose a day or a range of days, in {{timeZone}}.',
+  reversed: 'Choose a day that isn’t before the first.',
+  includeDone_one: 'Include the time that has succeeded',
+  includeDone_other: 'Include the {{count}} times that have succeeded',
+  running_one: 'One time is left out, because it’s running.',
+  running_other: '{{count}} times are left out, because they’re running.',
+  none: 'The schedule has no past time on these days.',
+  selected: '{{number}} of {{total}} selected · {{timeZone}}',
+  all: 'Select all times',
+  limit:
+    'A backfill has at most {{limit}} times. Run the others when it has ended.',
+  alreadyActive:
+    'This job already has an active backfill. Wait for it, or stop it on the job’s page.',
+  waits: 'Another run is active, so the backfill waits for it.',
+  onlyBackfill: '{{reason}}. You can start a backfill, which waits for it.',
+  sameRuns:
+    'This job doesn’t use its scheduled time, so every run would do the same.',
+  Forbid:
+    'If a run is still active at {{time}}, Argo skips that scheduled run. Its time then counts as missing.',
+  Replace:
+    'If a run is still active at {{time}}, Argo stops it and starts the scheduled run instead.',
+  replacedTime: 'The stopped time then counts as missing.',
+  nextTime: 'the next scheduled time ({{time}})',
+  anyTime: 'a scheduled time',
+  time: {
+    Succeeded: 'Succeeded',
+    Running: 'Running',
+    Failed: 'Failed',
+    Stopped: 'Stopped',
+    Missed: 'Missed',
+    Dismissed: 'Dismissed',
+    NoRun: 'No run',
+    NotStarted: 'Not started',
+    Unknown: 'Outcome unknown',
+  },
+  progress: {
+    failed: 'Couldn’t load the job’s backfills',
+    Running: 'Backfill in progress',
+    Stopping: 'Backfill is stopping',
+    Completed: 'Backfill completed',
+    Stopped: 'Backfill stopped',
+    Aborted: 'Backfill aborted',
+    bar: '{{done}} of {{total}} times have ended',
+    count: {
+      Succeeded: '{{number}} succeeded',
+      Failed: '{{number}} failed',
+      Unknown: '{{number}} with an unknown outcome',
+      NotStarted: '{{number}} not started',
+    },
+    active: 'Running for {{time}}',
+    startedBy: 'Started by {{person}}',
+    stoppedBy: 'Stopped by {{person}}',
+    times: 'Times ({{timeZone}})',
+    stop: 'Stop backfill',
+    stopEffect:
+      'No further time starts. An active run continues, and you can stop it on its own page.',
+  },
+} as const;
