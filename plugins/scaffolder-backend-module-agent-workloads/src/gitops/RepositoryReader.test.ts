@@ -110,6 +110,21 @@ it('waits for a rate limit, unless its caller does', async () => {
   );
 });
 
+it.each([
+  ['403 Forbidden', /may not read it, or the host limits its requests/],
+  ['404 Not Found', /Check that it has a commit/],
+])('names the possible causes of %s', async (status, advice) => {
+  const urlReader = mockServices.urlReader.mock({
+    readTree: () =>
+      Promise.reject(new Error(`Request failed for x, ${status}`)),
+  });
+  const reader = new RepositoryReader(mockServices.rootConfig(), urlReader);
+  const logger = mockServices.logger.mock();
+  await expect(
+    reader.readFiles(REPOSITORY, () => true, { logger }),
+  ).rejects.toThrow(advice);
+});
+
 it("waits before a pull request that GitHub.com wouldn't take", async () => {
   const { reader, logger } = aHost({});
   for (let count = 0; count < 4; count++)

@@ -193,9 +193,7 @@ async function askHost<T>(
         throw new InputError(
           `Can't read ${url}${
             branch ? ` at the branch ${branch}` : ''
-          }, so no pull request was opened. Check that it has a commit, and that Backstage's integration may read it. ${
-            error.message
-          }`,
+          }, so no pull request was opened. ${advise(error)} ${error.message}`,
         );
       const minutes = waits.shift();
       if (!minutes)
@@ -206,6 +204,13 @@ async function askHost<T>(
       await pause(minutes * 60_000, undefined, { signal });
     }
   }
+}
+
+/** GitHub's secondary rate limit can be a 403 with quota left, which Backstage's reader doesn't mark. */
+function advise({ message }: Error): string {
+  return /(,|status) 403\b/.test(message)
+    ? "Either Backstage's integration may not read it, or the host limits its requests for now. Try again in a few minutes, and then check the integration's permissions."
+    : "Check that it has a commit, and that Backstage's integration may read it.";
 }
 
 /** The files of a folder, by their path in it. */
