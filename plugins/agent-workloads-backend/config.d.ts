@@ -384,6 +384,13 @@ export interface Config {
        * Without it, there are no such links.
        */
       argoUrl?: string;
+      /**
+       * The URL of a step's log in your log system, to which each step links. It must contain
+       * `{pod}` or `{workflow}`, and can contain `{cluster}`, `{namespace}`, `{container}`, the
+       * ISO times `{start}` and `{end}`, and `{startMs}` and `{endMs}` in milliseconds since 1970.
+       * Values are URL-encoded. Everybody who sees a run gets this URL, so keep tokens out of it.
+       */
+      logUrl?: string;
     }>;
     /**
      * The name of this installation, as a DNS label. If several Backstage instances share a

@@ -1,6 +1,7 @@
 export * from './errorCause';
 export * from './gateEndText';
 export * from './labelsOf';
+export * from './logUrl';
 export * from './phrases';
 export * from './readText';
 export * from './scheduledTime';

@@ -234,6 +234,7 @@ export const workloadMessages = {
     pause: 'Pause',
     follow: 'Follow',
     wrap: 'Wrap lines',
+    logSystem: 'Open in the log system',
     download: 'Download',
     shown: {
       range: 'Showing lines {{first}} to {{last}}.',

@@ -13,6 +13,7 @@ import {
   OWNER_PLACEHOLDER,
 } from '../domain/pipeline/connected/patterns';
 import { isRecord } from '../domain/isRecord';
+import { logUrlSchema } from './logUrlSchema';
 
 const ENTITY_REF = /^(user|group):[a-zA-Z0-9][-\w.]*\/[a-zA-Z0-9][-\w.]*$/;
 const NO_ENTITY_REF =
@@ -194,6 +195,7 @@ const entrySchema = strict({
   }).optional(),
   instanceID: text.optional(),
   argoUrl: httpUrl.transform(url => url.replace(/\/+$/, '')).optional(),
+  logUrl: logUrlSchema.optional(),
 });
 
 function checkReadOnly(

@@ -39,6 +39,7 @@ const ARGO_URL = 'https://argo.example/workflows/demo/competitors-1';
 const connection = aConnectedNamespace({
   artifacts: { bucket: 'team', prefix: 'ours/' },
   argoUrl: 'https://argo.example',
+  logUrl: 'https://logs.example/{pod}',
 });
 const signer = new Signer(generatePrivateKey());
 
@@ -175,7 +176,7 @@ afterEach(() => api.stop());
 
 it('shows the masked values and files, live and from the archive', async () => {
   expect((await get('')).body).toMatchObject({
-    connection: { argoUrl: ARGO_URL },
+    connection: { argoUrl: ARGO_URL, logUrl: 'https://logs.example/{pod}' },
     gates: [{ hasQuestions: true }],
   });
   const { body } = await get(GATE);

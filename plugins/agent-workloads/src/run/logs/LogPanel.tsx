@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { Link } from '@backstage/core-components';
 import Button from '@material-ui/core/Button';
 import IconButton from '@material-ui/core/IconButton';
 import { makeStyles } from '@material-ui/core/styles';
@@ -46,7 +47,13 @@ const useStyles = makeStyles(theme => ({
     overflowWrap: 'anywhere',
   },
   search: { flex: '1 1 170px', maxWidth: 260, '& > *': { width: '100%' } },
-  buttons: { display: 'flex', gap: theme.spacing(0.5), marginLeft: 'auto' },
+  buttons: {
+    display: 'flex',
+    flexWrap: 'wrap',
+    alignItems: 'center',
+    gap: theme.spacing(0.5),
+    marginLeft: 'auto',
+  },
   note: { padding: theme.spacing(1, 2) },
 }));
 
@@ -73,6 +80,8 @@ export const LogPanel = (
     /** Whether the step is still running. */
     follow: boolean;
     choices: ReactNode;
+    /** The same log in the company's log system. */
+    logSystemUrl?: string;
     /** Set if the step failed: what the page says already about it. */
     failure?: string;
   },
@@ -124,6 +133,11 @@ export const LogPanel = (
   const end = failure !== undefined && state === 'ended' ? readEnd(log) : [];
   const cause = errorCause(end.join('\n').trimEnd());
   const denied = findDeniedCall([...end, failure ?? '']);
+  const logSystemLink = props.logSystemUrl && (
+    <Link to={props.logSystemUrl} underline="always" noTrack>
+      {t('workload.logs.logSystem')}
+    </Link>
+  );
   const controls = (
     <ControlBar>
       {choices}
@@ -170,6 +184,7 @@ export const LogPanel = (
         </div>
       )}
       <div className={classes.buttons}>
+        {!error && logSystemLink}
         {state === 'following' && (
           <Button size="small" onClick={atEnd ? pause : () => setAtEnd(true)}>
             {t(atEnd ? 'workload.logs.pause' : 'workload.logs.follow')}
@@ -206,7 +221,7 @@ export const LogPanel = (
       {!isNarrow && controls}
       {error && (
         <Muted as="div" role="status" className={classes.note}>
-          <LinkedText text={error.message} />{' '}
+          <LinkedText text={error.message} /> {logSystemLink}{' '}
           <Button size="small" color="primary" onClick={retry}>
             {t('common.retry')}
           </Button>

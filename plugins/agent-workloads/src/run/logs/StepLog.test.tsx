@@ -302,3 +302,43 @@ it('says why there is no log', async () => {
   expect(await screen.findByText('no log of lost')).toBeInTheDocument();
   expect(screen.getByRole('button', { name: 'Try again' })).toBeEnabled();
 });
+
+it("links to the shown try in the connection's log system, also when its pod is gone", async () => {
+  const { getWorkload } = RecordedPortal.prototype;
+  jest
+    .spyOn(RecordedPortal.prototype, 'getWorkload')
+    .mockImplementation(async function withLogUrl(
+      this: RecordedPortal,
+      ...args
+    ) {
+      const logUrl = 'https://logs.example/{namespace}/{pod}/{container}';
+      return {
+        ...(await getWorkload.apply(this, args)),
+        connection: { logUrl },
+      };
+    });
+  const startedAt = '2027-01-05T02:00:00Z';
+  const tries = ['first', 'second'].map(id => ({
+    id,
+    phase: 'Failed' as const,
+    startedAt,
+    podName: `pod-${id}`,
+  }));
+  const pod = { name: 'pod-second', containers: [{ name: 'main' }] };
+  mockLogs([aStep('load', { phase: 'Failed', startedAt, pod, tries })], {
+    second: 'still here\n',
+  });
+  await renderPages(`${RUN}/overview?node=load&try=first`);
+  const name = /^Open in the log system/;
+  const note = await screen.findByText(/no log of first/);
+  expect(within(note).getByRole('link', { name })).toHaveAttribute(
+    'href',
+    'https://logs.example/agent-workloads-demo/pod-first/main',
+  );
+  await userEvent.selectOptions(screen.getByLabelText('Try'), 'second');
+  expect(await log()).toHaveTextContent('still here');
+  expect(screen.getByRole('link', { name })).toHaveAttribute(
+    'href',
+    'https://logs.example/agent-workloads-demo/pod-second/main',
+  );
+});

@@ -7,6 +7,7 @@ import type {
 import { CompactSelect } from '../../shared/components/CompactSelect';
 import { getStepTitle } from '../../shared/format/stepTitle';
 import { type Text, useText } from '../../shared/hooks/useText';
+import { buildLogUrl } from './buildLogUrl';
 import { LogPanel, type LogSearchProps } from './LogPanel';
 import { ARGO_CONTAINERS, isStepActive, listContainers } from './logSteps';
 
@@ -56,6 +57,17 @@ export function StepLog(
     container: toParam(container),
   });
   const title = t('workload.logs.title', { step: getStepTitle(step) });
+  const logSystemUrl = buildLogUrl(
+    workload,
+    {
+      workflow: view.workflowName,
+      pod: 'podName' in shown ? shown.podName : step.pod?.name,
+      container,
+      startedAt: shown.startedAt,
+      finishedAt: shown.finishedAt,
+    },
+    Date.now(),
+  );
   const choices = (
     <>
       {tries.length > 1 && (
@@ -90,6 +102,7 @@ export function StepLog(
       lineUrl={`?${lineQuery}&line=`}
       follow={isStepActive(shown)}
       choices={choices}
+      logSystemUrl={logSystemUrl}
       failure={
         ['Failed', 'Error'].includes(shown.phase)
           ? (shown.message ?? '')

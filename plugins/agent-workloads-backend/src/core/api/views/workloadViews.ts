@@ -86,6 +86,7 @@ export function toWorkloadSummary(
             connection,
             workflowRef?.name ?? status.argoWorkflow?.name,
           ),
+          ...(connection?.logUrl && { logUrl: connection.logUrl }),
           ...(connection?.readOnly && { readOnly: true }),
         }
       : undefined,

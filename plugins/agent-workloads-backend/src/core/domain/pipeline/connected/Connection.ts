@@ -42,6 +42,8 @@ export interface Connection {
   instanceID?: string;
   /** The base URL of Argo's UI, without a slash at the end. */
   argoUrl?: string;
+  /** The address of a step's log in the company's log system, with placeholders. */
+  logUrl?: string;
 }
 
 /** Requires approvals from certain people at the gates that it matches. */
