@@ -8996,6 +8996,10 @@ export const spec = {
                 "type": "string",
                 "description": "The run's page in Argo's UI, if one is configured."
               },
+              "logUrl": {
+                "type": "string",
+                "description": "The connection's `logUrl`, if it has one: the URL of a step's log in the company's log system, with placeholders such as `{pod}`."
+              },
               "readOnly": {
                 "type": "boolean",
                 "description": "True if the namespace is connected read-only, so that the run can't be stopped or repeated through this API."

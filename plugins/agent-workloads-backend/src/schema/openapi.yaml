@@ -2385,6 +2385,7 @@ components:
           description: "Present if the workload runs a team's existing Argo workflow, in a namespace listed in `agentWorkloads.connectedNamespaces`."
           properties:
             argoUrl: { type: string, description: "The run's page in Argo's UI, if one is configured." }
+            logUrl: { type: string, description: "The connection's `logUrl`, if it has one: the URL of a step's log in the company's log system, with placeholders such as `{pod}`." }
             readOnly: { type: boolean, description: "True if the namespace is connected read-only, so that the run can't be stopped or repeated through this API." }
         external:
           type: object

@@ -2918,6 +2918,8 @@ export interface components {
             connection?: {
                 /** @description The run's page in Argo's UI, if one is configured. */
                 argoUrl?: string;
+                /** @description The connection's `logUrl`, if it has one: the URL of a step's log in the company's log system, with placeholders such as `{pod}`. */
+                logUrl?: string;
                 /** @description True if the namespace is connected read-only, so that the run can't be stopped or repeated through this API. */
                 readOnly?: boolean;
             };

@@ -77,7 +77,8 @@ export const CONFIG_KEYS = {
       "endpoint": {}
     },
     "instanceID": {},
-    "argoUrl": {}
+    "argoUrl": {},
+    "logUrl": {}
   },
   "instance": {},
   "clusterTemplates": {},
