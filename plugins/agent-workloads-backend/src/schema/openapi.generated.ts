@@ -10538,6 +10538,10 @@ export const spec = {
             "type": "string",
             "description": "The exit handler that the step belongs to."
           },
+          "isSuspend": {
+            "type": "boolean",
+            "description": "True if it is a suspend step. Only in the context of a waiting start gate."
+          },
           "startsWithSuspend": {
             "type": "boolean",
             "description": "True if the step is a group that certainly does nothing until somebody resumes it. Only in the context of a waiting gate."
@@ -16326,6 +16330,10 @@ export const spec = {
                 }
               }
             }
+          },
+          "failedContainer": {
+            "type": "string",
+            "description": "The container that Argo names as the cause of the step's failure, such as an init container. Absent if it is `main` or `wait`."
           },
           "exitCode": {
             "type": "string",

@@ -2823,6 +2823,7 @@ components:
         when: { type: string, description: "The step's Argo `when` expression. A gate's context fills in the known values, except secrets. Absent if it has none, or if it is known to be true." }
         depends: { type: string, description: "The step's Argo `depends` expression. Absent if it is enough that the steps before it succeed." }
         handler: { type: string, description: The exit handler that the step belongs to. }
+        isSuspend: { type: boolean, description: True if it is a suspend step. Only in the context of a waiting start gate. }
         startsWithSuspend: { type: boolean, description: True if the step is a group that certainly does nothing until somebody resumes it. Only in the context of a waiting gate. }
         mayBeStopped: { type: boolean, description: "True if Argo may end the stopped run without waiting for this step of an exit handler." }
         arguments: { type: array, items: { $ref: '#/components/schemas/StepArgument' }, description: "What the step will receive. Only in the context of a waiting gate, for a step that an approval releases before the next certain gate." }
@@ -4462,6 +4463,7 @@ components:
                 properties:
                   name: { type: string, description: "The container's name, which the log's route takes as `container`." }
                   image: { type: string, description: "The container's image. Expressions and parameters from a ConfigMap stay as the template writes them, except an environment's images if they are unchanged since the run began. In a connected namespace, it is masked without the permission `agentworkload.artifact.read`. Absent for Argo's own containers." }
+        failedContainer: { type: string, description: "The container that Argo names as the cause of the step's failure, such as an init container. Absent if it is `main` or `wait`." }
         exitCode: { type: string, description: "The exit code of the step's main container, once it has ended." }
         attempts: { type: integer, description: How many times Argo has tried the step within this run. Absent unless Argo may retry the step. }
         tries: { type: array, description: 'The tries of a step that Argo may retry, oldest first.', items: { $ref: '#/components/schemas/Try' } }

@@ -3567,6 +3567,8 @@ export interface components {
             depends?: string;
             /** @description The exit handler that the step belongs to. */
             handler?: string;
+            /** @description True if it is a suspend step. Only in the context of a waiting start gate. */
+            isSuspend?: boolean;
             /** @description True if the step is a group that certainly does nothing until somebody resumes it. Only in the context of a waiting gate. */
             startsWithSuspend?: boolean;
             /** @description True if Argo may end the stopped run without waiting for this step of an exit handler. */
@@ -5819,6 +5821,8 @@ export interface components {
                     image?: string;
                 }[];
             };
+            /** @description The container that Argo names as the cause of the step's failure, such as an init container. Absent if it is `main` or `wait`. */
+            failedContainer?: string;
             /** @description The exit code of the step's main container, once it has ended. */
             exitCode?: string;
             /** @description How many times Argo has tried the step within this run. Absent unless Argo may retry the step. */
