@@ -5,6 +5,7 @@ const WRITES = [
   'createWorkflow',
   'patchWorkflow',
   'replaceWorkflow',
+  'setCronSuspension',
   'appendDecision',
   'sealRunRequest',
   'sealResolution',
@@ -21,6 +22,7 @@ const WRITERS = [
   'core/execution/{ActionRunner,BackstageActions}.ts',
   'core/domain/workload/{gates/gateStatus,sentBack}.ts',
   'core/kube/{KubeGateResolver,stopWorkflow}.ts',
+  'features/cronSuspension/setSuspension.ts',
   'features/emergencyStop/terminateRunning.ts',
   'features/retry/{retryRun,operators/writeRepair}.ts',
 ];

@@ -110,7 +110,7 @@ describe('applying install/', () => {
     expect(await generations()).toBe(before);
   });
 
-  it.each(['status', 'requester', 'terms', 'place', 'retry'])(
+  it.each(['status', 'requester', 'terms', 'place', 'retry', 'suspend'])(
     'gives a policy %s whose expressions the API server has checked',
     async name => {
       const policy = await until('the policy is checked', async () => {

@@ -384,6 +384,23 @@ export class InMemoryClusterStore implements ClusterStore {
     return this.#store(workflow);
   }
 
+  async setCronSuspension(
+    seen: CronWorkflow,
+    { suspend, fieldManager }: { suspend: boolean; fieldManager?: string },
+  ): Promise<void> {
+    const current = this.#current('CronWorkflow', seen) as CronWorkflow;
+    this.#write('setCronSuspension');
+    if (suspend === (current.spec?.suspend === true)) return;
+    this.#store({
+      ...current,
+      metadata: {
+        ...current.metadata,
+        managedFields: suspend ? [{ manager: fieldManager }] : [],
+      },
+      spec: { ...current.spec, suspend: suspend || undefined },
+    });
+  }
+
   async setFinalizers(
     kind: 'AgentWorkload' | 'Workflow',
     seen: { metadata: ObjectMeta },

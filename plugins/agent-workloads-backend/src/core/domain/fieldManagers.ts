@@ -5,7 +5,7 @@ import { sha256Hex } from './digest';
 export const PLATFORM_MANAGER = 'agent-workloads-scaffolder';
 
 /** The API server's limit. */
-const MAX_FIELD_MANAGER_LENGTH = 128;
+export const MAX_FIELD_MANAGER_LENGTH = 128;
 
 /** The managers of kubectl's commands that change one thing. */
 const KUBECTL_EDIT_MANAGER =

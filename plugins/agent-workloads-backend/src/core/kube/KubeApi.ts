@@ -136,7 +136,7 @@ export class KubeApi {
     kind: KindInfo,
     ref: PartialObjectRef,
     patch: object,
-    options?: Partial<WriteOptions> & StopOptions,
+    options?: Partial<WriteOptions> & RetryOptions & StopOptions,
   ): Promise<T> {
     return this.call(`changing ${formatObjectName(kind, ref)}`, {
       method: 'PATCH',
@@ -144,6 +144,7 @@ export class KubeApi {
       query: toWriteQuery(options),
       contentType: 'application/merge-patch+json',
       body: patch,
+      noRetry: options?.noRetry,
       isStop: options?.isStop,
     });
   }

@@ -6,6 +6,7 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConflictError, NotAllowedError } from '@backstage/errors';
 import type { RunFile } from '../domain/contract/runFiles';
+import type { CronWorkflow } from '../domain/argo/cronWorkflow';
 import type { Workflow } from '../domain/argo/types';
 import type { NewEvent, NewWorkload, ObjectRef } from './storedObjects';
 import { EventRecorder } from './EventRecorder';
@@ -126,6 +127,21 @@ export class KubeClusterStore extends ClusterReader {
     return this.api.replace(KINDS.workflows, workflow, undefined, {
       noRetry: true,
     });
+  }
+
+  /** Sets `spec.suspend` or, as Argo does, removes it. ConflictError if the resourceVersion isn't that of `observed`. */
+  async setCronSuspension(
+    { metadata }: CronWorkflow,
+    { suspend, fieldManager }: { suspend: boolean; fieldManager?: string },
+  ): Promise<void> {
+    this.#assertWritable(metadata);
+    const { uid, resourceVersion } = metadata;
+    await this.api.merge(
+      KINDS.cronWorkflows,
+      metadata,
+      { metadata: { uid, resourceVersion }, spec: { suspend: suspend || null } },
+      { fieldManager, noRetry: true },
+    );
   }
 
   async setFinalizers(

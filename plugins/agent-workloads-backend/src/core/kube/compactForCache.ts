@@ -27,9 +27,10 @@ interface CompactableObject {
  */
 export function compactForCache<T extends { metadata: object }>(object: T): T {
   const { kind, metadata, status = {} }: CompactableObject = object;
-  // A pipeline's managers, and which of them set its owner, decide who may change it. Nothing writes a cached pipeline back.
+  // A pipeline's managers, and which of them set its owner, decide who may change it. A CronWorkflow's tell who
+  // suspended it. Nothing writes either back from the cache.
   metadata.managedFields =
-    kind === 'WorkflowTemplate'
+    kind === 'WorkflowTemplate' || kind === 'CronWorkflow'
       ? metadata.managedFields?.map(entry => ({
           manager: entry.manager,
           operation: entry.operation,

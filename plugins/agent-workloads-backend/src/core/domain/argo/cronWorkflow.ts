@@ -11,7 +11,7 @@ const MAX_LENGTH = 500;
 export interface CronWorkflow {
   apiVersion: string;
   kind: 'CronWorkflow';
-  metadata: ObjectMeta;
+  metadata: ObjectMeta & { managedFields?: Array<{ manager?: string }> };
   spec?: {
     schedules?: string[];
     /** Argo 4 no longer has it. */
@@ -19,6 +19,8 @@ export interface CronWorkflow {
     /** By default, that of Argo's controller. */
     timezone?: string;
     suspend?: boolean;
+    /** How late Argo may still start a missed time, also after a suspension. */
+    startingDeadlineSeconds?: number;
     concurrencyPolicy?: 'Allow' | 'Forbid' | 'Replace';
     /** An expression that Argo evaluates at each scheduled time. */
     when?: string;

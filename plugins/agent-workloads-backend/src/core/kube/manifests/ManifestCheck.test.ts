@@ -198,6 +198,11 @@ it.each<[string, Record<string, string[]>, Partial<Connection>?]>([
   ['a connection', { a: role('connected') }, { showAllRuns: true }],
   ['a read-only connection', { a: role('readOnly') }, { readOnly: true }],
   ['a connection that was read-only', { a: role('readOnly') }, {}],
+  [
+    "a connection that has no operators, and can't suspend",
+    { a: role('connected', /^patch\S* cronworkflows/) },
+    { showAllRuns: true },
+  ],
   ['unused CronWorkflows', { a: role('connected', NO_CRON) }, {}],
   [
     'a connection under install/cluster-wide',

@@ -16,9 +16,11 @@ export function listNeededPermissions(
   connection: Connection | undefined,
 ): Permission[] {
   return PORTAL_RIGHTS[role].filter(
-    ({ resource, subresource }) =>
+    ({ resource, verb }) =>
       resource !== 'cronworkflows' ||
-      (subresource ? connection?.operators : connection?.showAllRuns),
+      (['list', 'watch'].includes(verb)
+        ? connection?.showAllRuns
+        : connection?.operators),
   );
 }
 

@@ -13,6 +13,7 @@ export type SealKind =
   | 'attempt'
   | 'run-kind'
   | 'suspension'
+  | 'cron-suspension'
   | 'lineage'
   | 'gate'
   | 'decision'

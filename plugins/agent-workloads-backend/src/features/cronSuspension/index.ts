@@ -1,0 +1,1 @@
+export { findSuspendRefusal, showSuspension } from './showSuspension';
