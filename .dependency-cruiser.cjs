@@ -22,7 +22,7 @@ const DOMAIN_LAYERS =
   'argo contract pipeline run actions rules gate workload job'.split(' ');
 // The features. Each may import the index.ts of those before it.
 const FEATURE_ORDER =
-  'cost pullRequests batches notifications schedules requests budgets policies provisioning network cleanup setup attestation logs mcp emergencyStop externalRuns restore insights retry jobs backfills'.split(
+  'cost pullRequests batches notifications schedules requests budgets policies provisioning network cleanup setup attestation logs mcp emergencyStop externalRuns restore insights retry cronSuspension jobs backfills'.split(
     ' ',
   );
 // A folder that isn't listed could import any other.

@@ -13,6 +13,7 @@ import { policyMessages } from './policies/texts';
 import { controlMessages } from './run/controlTexts';
 import { workloadMessages } from './run/texts';
 import { backfillMessages } from './schedules/backfill/texts';
+import { suspensionMessages } from './schedules/suspension/texts';
 import { scheduleMessages } from './schedules/texts';
 import { searchMessages } from './search/texts';
 import { setupMessages } from './setup/texts';
@@ -26,6 +27,7 @@ export const messages = {
   launch: launchMessages,
   batch: batchMessages,
   schedule: scheduleMessages,
+  suspension: suspensionMessages,
   backfill: backfillMessages,
   workload: workloadMessages,
   gate: gateMessages,

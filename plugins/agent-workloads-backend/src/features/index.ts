@@ -4,6 +4,7 @@ import { initBatches } from './batches/feature';
 import { initBudgets } from './budgets/feature';
 import { initCleanup } from './cleanup/feature';
 import { initCost } from './cost/feature';
+import { initCronSuspension } from './cronSuspension/feature';
 import { initEmergencyStop } from './emergencyStop/feature';
 import { initExternalRuns } from './externalRuns/feature';
 import { initInsights } from './insights/feature';
@@ -37,6 +38,7 @@ export function initFeatures(
   const batchQueue = initBatches(services, extensions);
   initCleanup(services, extensions);
   initCost(services, extensions);
+  initCronSuspension(services, extensions);
   initEmergencyStop(services, extensions);
   initExternalRuns(services, extensions);
   initInsights(services, extensions);

@@ -5728,6 +5728,69 @@ export const spec = {
         }
       }
     },
+    "/cron-workflows/{cluster}/{namespace}/{name}/suspension": {
+      "parameters": [
+        {
+          "name": "cluster",
+          "in": "path",
+          "required": true,
+          "description": "The name of the cluster, as configured in app-config.",
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "namespace",
+          "in": "path",
+          "required": true,
+          "description": "The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`.",
+          "schema": {
+            "type": "string",
+            "maxLength": 63
+          }
+        },
+        {
+          "name": "name",
+          "in": "path",
+          "required": true,
+          "description": "The Kubernetes resource name of the CronWorkflow.",
+          "schema": {
+            "type": "string",
+            "maxLength": 253
+          }
+        }
+      ],
+      "put": {
+        "operationId": "setCronWorkflowSuspension",
+        "tags": [
+          "Schedules"
+        ],
+        "summary": "Suspend or resume a CronWorkflow",
+        "description": "Changes its `spec.suspend`, as `argo cron suspend` and `argo cron resume` do. The caller must be among the namespace's `operators`. Resuming returns 409 under an emergency stop. If the CronWorkflow was suspended outside Backstage, it also does so where a start rule or a template's `launchers` refuse `runCronWorkflow`.",
+        "requestBody": {
+          "required": true,
+          "content": {
+            "application/json": {
+              "schema": {
+                "$ref": "#/components/schemas/CronWorkflowSuspension"
+              },
+              "example": {
+                "suspend": true
+              }
+            }
+          }
+        },
+        "responses": {
+          "200": {
+            "$ref": "#/components/responses/Requested"
+          },
+          "default": {
+            "$ref": "#/components/responses/Error"
+          }
+        }
+      }
+    },
     "/cron-workflows/{cluster}/{namespace}/{name}": {
       "parameters": [
         {
@@ -15407,7 +15470,7 @@ export const spec = {
       },
       "CronWorkflow": {
         "type": "object",
-        "description": "An Argo CronWorkflow in a connected namespace with `showAllRuns`. Backstage never changes it.",
+        "description": "An Argo CronWorkflow in a connected namespace with `showAllRuns`. Backstage can only suspend and resume it.",
         "required": [
           "cluster",
           "namespace",
@@ -15582,10 +15645,26 @@ export const spec = {
             "type": "string",
             "description": "The instance ID of its Argo controller, which the Argo CLI needs. Omitted in lists."
           },
+          "suspendedBy": {
+            "type": "string",
+            "description": "The entity ref of the user who suspended it in Backstage. Absent if that isn't known of the current suspension, as after `kubectl`. Omitted in lists."
+          },
+          "managedBy": {
+            "type": "string",
+            "description": "The GitOps tool whose next sync may undo a suspension, as text for display. Omitted in lists."
+          },
+          "startingDeadlineSeconds": {
+            "type": "integer",
+            "description": "How late Argo may still start a missed time, also after a suspension. Omitted in lists."
+          },
           "refusals": {
             "type": "object",
             "description": "Present if its namespace has `operators`. Omitted in lists.",
             "properties": {
+              "suspend": {
+                "type": "string",
+                "description": "Why the caller can't suspend it, or resume it if it is suspended. Absent if they can, although an emergency stop still refuses to resume it."
+              },
               "run": {
                 "type": "string",
                 "description": "Why the caller can't run it now. Absent if they can, although an emergency stop still refuses that."
@@ -15599,6 +15678,20 @@ export const spec = {
                 "description": "True if `activeRun` is the only reason for `run`. A backfill can start, and waits for it."
               }
             }
+          }
+        }
+      },
+      "CronWorkflowSuspension": {
+        "type": "object",
+        "additionalProperties": false,
+        "description": "Whether a CronWorkflow is to be suspended.",
+        "required": [
+          "suspend"
+        ],
+        "properties": {
+          "suspend": {
+            "type": "boolean",
+            "description": "True suspends it, and false resumes it."
           }
         }
       },

@@ -1436,6 +1436,26 @@ paths:
         '200': { $ref: '#/components/responses/Requested' }
         default: { $ref: '#/components/responses/Error' }
 
+  /cron-workflows/{cluster}/{namespace}/{name}/suspension:
+    parameters:
+      - *cluster
+      - *namespace
+      - *cronWorkflowName
+    put:
+      operationId: setCronWorkflowSuspension
+      tags: [Schedules]
+      summary: Suspend or resume a CronWorkflow
+      description: Changes its `spec.suspend`, as `argo cron suspend` and `argo cron resume` do. The caller must be among the namespace's `operators`. Resuming returns 409 under an emergency stop. If the CronWorkflow was suspended outside Backstage, it also does so where a start rule or a template's `launchers` refuse `runCronWorkflow`.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: { $ref: '#/components/schemas/CronWorkflowSuspension' }
+            example: { suspend: true }
+      responses:
+        '200': { $ref: '#/components/responses/Requested' }
+        default: { $ref: '#/components/responses/Error' }
+
   /cron-workflows/{cluster}/{namespace}/{name}:
     parameters:
       - *cluster
@@ -4204,7 +4224,7 @@ components:
 
     CronWorkflow:
       type: object
-      description: An Argo CronWorkflow in a connected namespace with `showAllRuns`. Backstage never changes it.
+      description: An Argo CronWorkflow in a connected namespace with `showAllRuns`. Backstage can only suspend and resume it.
       required: [cluster, namespace, name, uid, createdAt, owner, pipeline, schedules, concurrencyPolicy, state, running, lastRuns]
       properties:
         cluster: { type: string, description: 'The cluster that the CronWorkflow is in, by its name in app-config.' }
@@ -4234,13 +4254,24 @@ components:
         parameters: { type: array, items: { $ref: '#/components/schemas/Parameter' }, description: "The values that its runs get, with the template's defaults, and with secrets masked. Requires `agentworkload.artifact.read`. Omitted in lists." }
         parametersProblem: { type: string, description: 'Why `parameters` is absent or incomplete, as text for display. Omitted in lists.' }
         instanceID: { type: string, description: "The instance ID of its Argo controller, which the Argo CLI needs. Omitted in lists." }
+        suspendedBy: { type: string, description: "The entity ref of the user who suspended it in Backstage. Absent if that isn't known of the current suspension, as after `kubectl`. Omitted in lists." }
+        managedBy: { type: string, description: 'The GitOps tool whose next sync may undo a suspension, as text for display. Omitted in lists.' }
+        startingDeadlineSeconds: { type: integer, description: 'How late Argo may still start a missed time, also after a suspension. Omitted in lists.' }
         refusals:
           type: object
           description: "Present if its namespace has `operators`. Omitted in lists."
           properties:
+            suspend: { type: string, description: "Why the caller can't suspend it, or resume it if it is suspended. Absent if they can, although an emergency stop still refuses to resume it." }
             run: { type: string, description: "Why the caller can't run it now. Absent if they can, although an emergency stop still refuses that." }
             activeRun: { type: string, description: "The name of the active workload beside which its `Forbid` or `Replace` allows no run." }
             allowsBackfill: { type: boolean, description: 'True if `activeRun` is the only reason for `run`. A backfill can start, and waits for it.' }
+    CronWorkflowSuspension:
+      type: object
+      additionalProperties: false
+      description: Whether a CronWorkflow is to be suspended.
+      required: [suspend]
+      properties:
+        suspend: { type: boolean, description: 'True suspends it, and false resumes it.' }
     CronWorkflowRunPreview:
       type: object
       description: What to check before a CronWorkflow runs outside its schedule.

@@ -139,9 +139,10 @@ export class InMemoryClusterStore implements ClusterStore {
   }
 
   /** Stores an object as another client would. Replaces an older one. */
-  put<T extends AgentWorkload | Workflow | WorkflowTemplate | ConfigMap>(
-    object: T,
-  ): T {
+  put<
+    T extends
+      AgentWorkload | Workflow | WorkflowTemplate | ConfigMap | CronWorkflow,
+  >(object: T): T {
     return this.#store(object);
   }
 

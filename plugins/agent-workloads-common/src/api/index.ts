@@ -345,6 +345,8 @@ export type RunEvent = Schemas['RunEvent'];
 export type BlockedStep = Schemas['Blocked'];
 /** An Argo CronWorkflow in a connected namespace. @public */
 export type CronWorkflowView = Schemas['CronWorkflow'];
+/** Whether a CronWorkflow is to be suspended. @public */
+export type CronWorkflowSuspension = Schemas['CronWorkflowSuspension'];
 /** The latest workloads of a catalog entity, and what the caller can launch for it. @public */
 export type EntityWorkloads = Schemas['EntityWorkloads'];
 /** Identifies the catalog entity whose workloads are listed. @public */

@@ -1709,6 +1709,33 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/cron-workflows/{cluster}/{namespace}/{name}/suspension": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description The Kubernetes resource name of the CronWorkflow. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Suspend or resume a CronWorkflow
+         * @description Changes its `spec.suspend`, as `argo cron suspend` and `argo cron resume` do. The caller must be among the namespace's `operators`. Resuming returns 409 under an emergency stop. If the CronWorkflow was suspended outside Backstage, it also does so where a start rule or a template's `launchers` refuse `runCronWorkflow`.
+         */
+        put: operations["setCronWorkflowSuspension"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/cron-workflows/{cluster}/{namespace}/{name}": {
         parameters: {
             query?: never;
@@ -5437,7 +5464,7 @@ export interface components {
             /** @description How many of the matching jobs are `CannotStart`, `Overdue`, `Stuck` or `Failing`, across all pages. */
             problemCount: number;
         };
-        /** @description An Argo CronWorkflow in a connected namespace with `showAllRuns`. Backstage never changes it. */
+        /** @description An Argo CronWorkflow in a connected namespace with `showAllRuns`. Backstage can only suspend and resume it. */
         CronWorkflow: {
             /** @description The cluster that the CronWorkflow is in, by its name in app-config. */
             cluster: string;
@@ -5515,8 +5542,16 @@ export interface components {
             parametersProblem?: string;
             /** @description The instance ID of its Argo controller, which the Argo CLI needs. Omitted in lists. */
             instanceID?: string;
+            /** @description The entity ref of the user who suspended it in Backstage. Absent if that isn't known of the current suspension, as after `kubectl`. Omitted in lists. */
+            suspendedBy?: string;
+            /** @description The GitOps tool whose next sync may undo a suspension, as text for display. Omitted in lists. */
+            managedBy?: string;
+            /** @description How late Argo may still start a missed time, also after a suspension. Omitted in lists. */
+            startingDeadlineSeconds?: number;
             /** @description Present if its namespace has `operators`. Omitted in lists. */
             refusals?: {
+                /** @description Why the caller can't suspend it, or resume it if it is suspended. Absent if they can, although an emergency stop still refuses to resume it. */
+                suspend?: string;
                 /** @description Why the caller can't run it now. Absent if they can, although an emergency stop still refuses that. */
                 run?: string;
                 /** @description The name of the active workload beside which its `Forbid` or `Replace` allows no run. */
@@ -5524,6 +5559,11 @@ export interface components {
                 /** @description True if `activeRun` is the only reason for `run`. A backfill can start, and waits for it. */
                 allowsBackfill?: boolean;
             };
+        };
+        /** @description Whether a CronWorkflow is to be suspended. */
+        CronWorkflowSuspension: {
+            /** @description True suspends it, and false resumes it. */
+            suspend: boolean;
         };
         /** @description What to check before a CronWorkflow runs outside its schedule. */
         CronWorkflowRunPreview: {
@@ -8721,6 +8761,35 @@ export interface operations {
             cookie?: never;
         };
         requestBody?: never;
+        responses: {
+            200: components["responses"]["Requested"];
+            default: components["responses"]["Error"];
+        };
+    };
+    setCronWorkflowSuspension: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /** @description The name of the cluster, as configured in app-config. */
+                cluster: string;
+                /** @description The name of the Kubernetes namespace. It is usually an environment (a namespace prepared for agent runs) or listed in `agentWorkloads.connectedNamespaces`. */
+                namespace: string;
+                /** @description The Kubernetes resource name of the CronWorkflow. */
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "suspend": true
+                 *     }
+                 */
+                "application/json": components["schemas"]["CronWorkflowSuspension"];
+            };
+        };
         responses: {
             200: components["responses"]["Requested"];
             default: components["responses"]["Error"];

@@ -71,6 +71,7 @@ import type {
   BackfillView,
   CronWorkflowPage,
   CronWorkflowRunPreview,
+  CronWorkflowSuspension,
   CronWorkflowView,
   JobDismissal,
   JobPage,
@@ -997,6 +998,16 @@ export class AgentWorkloadsClient {
     const route =
       '/cron-workflows/{cluster}/{namespace}/{name}/backfills/{id}/stop';
     return this.#json('post', route, { path }, options);
+  }
+
+  /** Suspends or resumes an Argo CronWorkflow. The caller must be one of its namespace's operators. */
+  setCronWorkflowSuspension(
+    path: ScheduleRef,
+    body: CronWorkflowSuspension,
+    options?: RequestOptions,
+  ): Promise<RequestResult> {
+    const route = '/cron-workflows/{cluster}/{namespace}/{name}/suspension';
+    return this.#json('put', route, { path, body }, options);
   }
 
   /** Creates a schedule that launches workloads at set times. */

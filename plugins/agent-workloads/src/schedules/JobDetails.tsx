@@ -140,7 +140,9 @@ function Settings({ job, schedule, cron: { data: cron } }: Props) {
     [t('schedule.one.created'), createdAt && <RelativeTime at={createdAt} />],
   ];
   const verb = cron?.state === 'Suspended' ? 'resume' : 'suspend';
-  const command = cron && formatArgoCommand(`cron ${verb}`, cron.name, cron);
+  const hasButton = cron?.refusals && !cron.refusals.suspend;
+  const command =
+    cron && !hasButton && formatArgoCommand(`cron ${verb}`, cron.name, cron);
   return (
     <Section title={t('schedule.cron.one.settings')}>
       <Definitions items={items} />

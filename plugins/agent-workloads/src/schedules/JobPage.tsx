@@ -29,6 +29,7 @@ import { JobStateLabel } from './JobStateLabel';
 import { NextRun } from './NextRun';
 import { ScheduleControls } from './ScheduleControls';
 import { ScheduleDifferences } from './ScheduleDifferences';
+import { SuspendButton, SuspensionNotes } from './suspension/SuspendButton';
 import { useCronWorkflow, useFollowJob, useSchedule } from './useSchedules';
 
 /** The parameter of the list of workloads that finds a job's runs. */
@@ -88,7 +89,12 @@ function JobContent(props: { jobRef: JobRef; schedule?: ScheduleView }) {
           schedule ? (
             <ScheduleControls schedule={schedule} />
           ) : (
-            runnable && <RunNowButton cron={runnable} />
+            runnable && (
+              <ButtonRow>
+                <RunNowButton cron={runnable} />
+                <SuspendButton cron={runnable} />
+              </ButtonRow>
+            )
           )
         }
       >
@@ -106,6 +112,7 @@ function JobContent(props: { jobRef: JobRef; schedule?: ScheduleView }) {
           )
         }
       </Await>
+      {cron.data && <SuspensionNotes cron={cron.data} />}
       {runnable?.refusals?.run && (
         <RunNowRefusal cron={runnable} reason={runnable.refusals.run} />
       )}

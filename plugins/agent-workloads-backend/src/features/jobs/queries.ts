@@ -19,6 +19,7 @@ import { INSTANCE_ID_LABEL } from '../../core/domain/workload/launch/buildWorkfl
 import { getClusterOrThrow } from '../../core/kube/Clusters';
 import type { CallContext } from '../../core/api/callers/CallerResolver';
 import type { JobServices } from './services';
+import { findSuspendRefusal, showSuspension } from '../cronSuspension';
 import { findRunNowRefusals, isOperator } from '../retry';
 import { findScheduleGaps, readSchedule } from '../schedules';
 import { getValueAccess, showCronParameters } from './cronValues';
@@ -126,11 +127,16 @@ export async function getCronWorkflow(
     prepareViews(viewer, [job], NEXT_RUNS_COUNT),
     getValueAccess(context, viewer.values, job),
   ]);
+  const refusals = await findRunNowRefusals(context, ref, job.cron);
   return {
     ...(await toCronView(views, job)),
     ...showCronParameters(job, access),
     instanceID: job.cron.metadata.labels?.[INSTANCE_ID_LABEL],
-    refusals: await findRunNowRefusals(context, ref, job.cron),
+    ...showSuspension(context, ref, job.cron),
+    refusals: refusals && {
+      ...refusals,
+      suspend: await findSuspendRefusal(context, ref, job.cron),
+    },
   };
 }
 

@@ -3,6 +3,7 @@ export {
   findRunNowRefusals,
   isOperator,
   readCronWorkflow,
+  resolveOperatorRequest,
   submitCronRun,
   type CronRequest,
 } from './operators/runCronWorkflow';

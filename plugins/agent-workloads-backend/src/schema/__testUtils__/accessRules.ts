@@ -115,7 +115,7 @@ const cronWorkflow = ({ store }: BusyPortal): Call => {
     }),
   );
   const conditions = [{ type: 'SpecError', status: 'True', message: 'Bad' }];
-  store.cronWorkflows.receive(aCronWorkflow(path, {}, { conditions }), false);
+  store.put(aCronWorkflow(path, {}, { conditions }));
   return { path };
 };
 /** Stores a backfill of the CronWorkflow `backup`, and returns its ID. It has ended, so that another can start. */
@@ -358,6 +358,10 @@ export const ACCESS_RULES: Record<string, AccessRule> = {
       ...cronWorkflow(portal).path,
       id: await addBackfill(portal, 'jobs-b'),
     },
+  })),
+  setCronWorkflowSuspension: users(['read', 'create'], portal => ({
+    ...cronWorkflow(portal),
+    body: { suspend: true },
   })),
   listSchedules: list(['read']),
   getSchedule: anyone(['read'], schedule),

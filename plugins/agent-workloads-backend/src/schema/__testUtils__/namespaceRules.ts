@@ -189,6 +189,7 @@ export const NAMESPACE_RULES: Record<string, NamespaceRule> = {
   createBatch: onlyEnvironments(LAUNCH),
 
   runCronWorkflow: RUN_CRON_WORKFLOW,
+  setCronWorkflowSuspension: RUN_CRON_WORKFLOW,
   backfillCronWorkflow: RUN_CRON_WORKFLOW,
   previewCronWorkflowRun: CRON_WORKFLOW,
   listCronWorkflowBackfills: CRON_WORKFLOW,

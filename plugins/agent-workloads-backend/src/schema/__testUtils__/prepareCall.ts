@@ -22,6 +22,8 @@ export async function prepareCall(
     return { path: { name: 'backup' }, body: { times: [PAST_TIME] } };
   if (id === 'stopCronWorkflowBackfill')
     return { path: { name: 'backup', id: await addBackfill(portal, 'demo') } };
+  if (id === 'setCronWorkflowSuspension')
+    return { path: { name: 'backup' }, body: { suspend: true } };
   if (/CronWorkflow|Job/.test(id))
     return { path: { kind: 'CronWorkflow', name: 'backup' } };
   if (connection && id in REFUSED_BODIES)

@@ -172,10 +172,7 @@ function putConnection({ store }: Portal, settings: Partial<Connection>): void {
     ...cron.spec?.workflowSpec,
     arguments: { parameters: [{ name: 'employee', value: 'E-1043' }] },
   };
-  store.cronWorkflows.receive(
-    { ...cron, spec: { ...cron.spec, workflowSpec } },
-    false,
-  );
+  store.put({ ...cron, spec: { ...cron.spec, workflowSpec } });
 }
 
 function putEnvironment({ store, objects }: Portal): void {

@@ -492,6 +492,20 @@ export const PORTAL_RIGHTS = {
       "name": ""
     },
     {
+      "verb": "patch",
+      "group": "argoproj.io",
+      "resource": "cronworkflows",
+      "subresource": "",
+      "name": ""
+    },
+    {
+      "verb": "patch-suspend",
+      "group": "argoproj.io",
+      "resource": "cronworkflows",
+      "subresource": "",
+      "name": ""
+    },
+    {
       "verb": "update",
       "group": "argoproj.io",
       "resource": "cronworkflows",

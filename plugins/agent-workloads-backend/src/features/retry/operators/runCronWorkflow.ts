@@ -97,12 +97,13 @@ export async function authorizeCronRun(
     >
   >,
   ref: WorkloadRef,
+  argoCommand = `argo submit --from cronwf/${ref.name}`,
 ): Promise<CronRequest> {
   const { cron } = await readCronWorkflow(context, ref, 'write');
-  const request = await resolveRequest(context, ref, { fresh: true });
+  const request = await resolveOperatorRequest(context, ref, { fresh: true });
   if (!request)
     throw new ConflictError(
-      `The connection of ${ref.namespace} has no operators. Use argo submit --from cronwf/${ref.name}`,
+      `The connection of ${ref.namespace} has no operators. Use ${argoCommand}`,
     );
   return { ...request, cron, by: assertOperator(request) };
 }
@@ -141,7 +142,7 @@ export async function findRunNowRefusals(
   ref: WorkloadRef,
   cron: CronWorkflow,
 ): Promise<CronWorkflowView['refusals']> {
-  const request = await resolveRequest(context, ref, { fresh: false });
+  const request = await resolveOperatorRequest(context, ref, { fresh: false });
   if (!request) return undefined;
   const workflow = buildSubmittedWorkflow(cron, context.clock.now());
   const activeRun = findActiveWorkload(request.store, workflow);
@@ -160,11 +161,12 @@ export async function isOperator(
   >,
   ref: WorkloadRef,
 ): Promise<boolean> {
-  const request = await resolveRequest(context, ref, { fresh: false });
+  const request = await resolveOperatorRequest(context, ref, { fresh: false });
   return request !== undefined && !findOperatorDenial(request);
 }
 
-async function resolveRequest(
+/** Undefined if the namespace has no operators. */
+export async function resolveOperatorRequest(
   {
     clusters,
     callers,
@@ -194,6 +196,6 @@ async function resolveRequest(
     store: getClusterOrThrow(clusters, ref.cluster),
     connection,
     person,
-    permissionRefusal: permitted.findRefusal(ref, 'run this job now'),
+    permissionRefusal: permitted.findRefusal(ref, 'run or suspend this job'),
   };
 }
