@@ -11,7 +11,7 @@ import { readCodeBlocks } from '../../readCodeBlocks';
 import { ArgoNamespace } from './support/ArgoNamespace';
 import { KubeApi } from './support/KubeApi';
 import { PodHistory } from './support/PodHistory';
-import { ROOT } from './support/portalAccount';
+import { groupsOf, PORTAL, ROOT } from './support/portalAccount';
 import { PortalProcess } from './support/portalProcess';
 import { CLUSTER } from './support/portalSettings';
 import { until } from './support/until';
@@ -268,6 +268,63 @@ it('refuses a run beside an active one under Forbid', async () => {
   await expect(runNow('exclusive')).rejects.toThrow(
     `${active} is still active`,
   );
+});
+
+it('suspends and resumes a CronWorkflow, and names the operator only for their own suspension', async () => {
+  const { client } = people.petra;
+  const cron = { ...place, name: 'paused' };
+  const untilState = (state: string) =>
+    until(`it is ${state}`, async () => {
+      const view = await client.getCronWorkflow(cron).catch(() => undefined);
+      return view?.state === state && view;
+    });
+  await team.add(aCronWorkflow('paused', { workflowSpec: aSpec(['build']) }));
+  await untilState('Active');
+  await client.setCronWorkflowSuspension(cron, { suspend: true });
+  expect((await untilState('Suspended')).suspendedBy).toBe(
+    'user:default/petra',
+  );
+
+  await team.argo('cron', 'resume', 'paused');
+  await untilState('Active');
+  await team.argo('cron', 'suspend', 'paused');
+  expect((await untilState('Suspended')).suspendedBy).toBeUndefined();
+  await client.setCronWorkflowSuspension(cron, { suspend: false });
+  await untilState('Active');
+});
+
+it("lets the backend's account change only spec.suspend of a CronWorkflow", async () => {
+  const admin = KubeApi.asAdmin();
+  const backend = admin.as(PORTAL.user, groupsOf(PORTAL.namespace));
+  const path = `/apis/argoproj.io/v1alpha1/namespaces/${team.name}/cronworkflows/confined`;
+  const cron = aCronWorkflow('confined', {
+    timezone: 'Etc/UTC',
+    workflowSpec: aSpec(['build']),
+  });
+  await team.add(cron);
+  for (const suspend of [true, false, null])
+    expect((await backend.patch(path, { spec: { suspend } })).status).toBe(200);
+
+  for (const change of [
+    { spec: { schedules: ['0 0 1 1 *'] } },
+    { spec: { suspend: true, concurrencyPolicy: 'Replace' } },
+    { spec: { timezone: null } },
+    { spec: { workflowSpec: { serviceAccountName: 'other' } } },
+    { metadata: { labels: { team: 'other' } } },
+    { metadata: { annotations: { note: 'other' } } },
+    { metadata: { finalizers: ['example.com/keep'] } },
+    { status: { phase: 'Stopped', failed: 1, succeeded: 0 } },
+  ]) {
+    const { status, body } = await backend.patch(path, change);
+    expect({ change, status, message: body.message }).toEqual({
+      change,
+      status: 403,
+      message: expect.stringContaining('changes only spec.suspend'),
+    });
+  }
+  expect((await backend.put(path, cron)).status).toBe(403);
+  const edit = { spec: { timezone: 'Europe/Berlin' } };
+  expect((await admin.patch(path, edit)).status).toBe(200);
 });
 
 it("lets neither the operator nor the failed run's creator approve", async () => {

@@ -311,6 +311,25 @@ it('tells a failed test of a patch from an object that the schema refuses', asyn
   await api.close();
 });
 
+it('changes only spec.suspend of the CronWorkflow that it saw', async () => {
+  const api = await anApi(({ body }) => [200, body]);
+  const { apiVersion, metadata } = aWorkflow();
+  const cron = { apiVersion, kind: 'CronWorkflow', metadata } as const;
+  await api.store.setCronSuspension(cron, { suspend: true, fieldManager: 'a' });
+  await api.store.setCronSuspension(cron, { suspend: false });
+  await api.close();
+  const { uid, resourceVersion } = metadata;
+  expect(
+    api.seen.map(({ query, body }) => [
+      new URLSearchParams(query).get('fieldManager'),
+      body,
+    ]),
+  ).toEqual([
+    ['a', { metadata: { uid, resourceVersion }, spec: { suspend: true } }],
+    [null, { metadata: { uid, resourceVersion }, spec: { suspend: null } }],
+  ]);
+});
+
 it('stores the first policy of an environment without the texts that it does not have', async () => {
   const api = await anApi(({ body }) => [201, body]);
   const files = { 'refunds.rego': 'package a', 'refunds_test.rego': null };
