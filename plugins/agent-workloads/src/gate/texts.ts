@@ -215,6 +215,7 @@ export const gateMessages = {
     reject: 'After Reject',
     when: 'if',
     depends: 'depends on',
+    isSuspend: '(the run waits here)',
     startsWithSuspend: '(waits at its own suspend step first)',
     mayBeStopped: '(the stop may prevent it)',
     skipped: 'As a result, {{names}} won’t run.',

@@ -8,7 +8,7 @@ export const insightMessages = {
   empty: 'No activity in these 7 days',
   emptyText: 'Runs, their cost and decisions appear here.',
   uncounted:
-    'Runs that started outside Backstage count only if they reached a gate.',
+    'Runs of CronWorkflows, and others that started outside Backstage, count only if they reached a gate.',
   pruned:
     'Data before {{day}} is no longer kept, because of the history retention setting.',
   catchingUp:

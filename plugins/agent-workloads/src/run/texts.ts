@@ -194,6 +194,7 @@ export const workloadMessages = {
     notCompared: 'Not compared',
     unknown: 'Unknown, because a value isn’t shown in full',
     total: 'Whole run',
+    image: 'Image of {{name}}',
     input: 'Value {{name}}',
     output: 'Output {{name}}',
     changedIn: 'Different value in {{step}}',

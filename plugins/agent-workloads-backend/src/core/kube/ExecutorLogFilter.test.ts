@@ -18,6 +18,12 @@ describe.each([1, 7, 100_000])('a log in chunks of %d bytes', size => {
   it.each([
     ['lines of the executor', `${START}one\ntwo\n${END}`, 'one\ntwo\n'],
     ['its lines as JSON', `${JSON_LINE}one\n`, 'one\n'],
+    [
+      'the JSON of Argo 3',
+      '{"argo":true,"level":"info","msg":"x","time":"2026-12-17T10:00:00Z"}\none\n',
+      'one\n',
+    ],
+    ["a step's own JSON", '{"argo":true,"rows":3}\n', undefined],
     ['only such lines', `${START}${END}`, ''],
     ['an unfinished last line', `${START}one\nt`, 'one\nt'],
     ['lines that look similar', 'time=now argo=false\ntime=1\n', undefined],

@@ -1,10 +1,10 @@
 import { Transform, type TransformCallback } from 'node:stream';
 
-/** How a line of Argo's executor begins, as text and as JSON. */
-const EXECUTOR_LINE_PREFIXES = ['time=', '{"time":'];
+/** How a line of Argo's executor begins, as text and as JSON. Argo 3 sorts the keys of JSON. */
+const EXECUTOR_LINE_PREFIXES = ['time=', '{"time":', '{"argo":true,'];
 /** The executor marks each of its lines. */
 const EXECUTOR_LINE_PATTERN =
-  /^(?:time=.* argo=true(?: |$)|\{"time":.*"argo":true[,}])/;
+  /^(?:time=.* argo=true(?: |$)|\{"time":.*"argo":true[,}]|\{"argo":true,.*"time":)/;
 /** The executor never writes longer lines. */
 const MAX_EXECUTOR_LINE_LENGTH = 4096;
 

@@ -9,14 +9,17 @@ const INTERNED_STATUS_FIELDS = [
 const MAX_INTERNED_VALUES = 10_000;
 const internedValues = new Map<string, WeakRef<object>>();
 
+type ManagedFields = Array<{
+  manager?: string;
+  operation?: string;
+  time?: string;
+  fieldsV1?: unknown;
+}>;
+
 interface CompactableObject {
   kind?: string;
   metadata: {
-    managedFields?: Array<{
-      manager?: string;
-      operation?: string;
-      fieldsV1?: unknown;
-    }>;
+    managedFields?: ManagedFields;
   };
   status?: Partial<Record<(typeof INTERNED_STATUS_FIELDS)[number], object>>;
 }
@@ -27,21 +30,31 @@ interface CompactableObject {
  */
 export function compactForCache<T extends { metadata: object }>(object: T): T {
   const { kind, metadata, status = {} }: CompactableObject = object;
-  // A pipeline's managers, and which of them set its owner, decide who may change it. A CronWorkflow's tell who
-  // suspended it. Nothing writes either back from the cache.
-  metadata.managedFields =
-    kind === 'WorkflowTemplate' || kind === 'CronWorkflow'
-      ? metadata.managedFields?.map(entry => ({
-          manager: entry.manager,
-          operation: entry.operation,
-          ...(managesOwner(entry) && { fieldsV1: OWNER_FIELD_SET }),
-        }))
-      : undefined;
+  metadata.managedFields = compactManagedFields(kind, metadata.managedFields);
   for (const part of INTERNED_STATUS_FIELDS) {
     const value = status[part];
     if (value) status[part] = intern(value);
   }
   return object;
+}
+
+/**
+ * A template's times tell whether it was edited during a run. A pipeline's managers, and which of them set its owner,
+ * decide who may change it. A CronWorkflow's tell who suspended it. Nothing writes these back from the cache.
+ */
+function compactManagedFields(
+  kind: string | undefined,
+  entries: ManagedFields | undefined,
+): ManagedFields | undefined {
+  if (kind === 'ClusterWorkflowTemplate')
+    return entries?.map(({ time }) => ({ time }));
+  if (kind !== 'WorkflowTemplate' && kind !== 'CronWorkflow') return undefined;
+  return entries?.map(entry => ({
+    manager: entry.manager,
+    operation: entry.operation,
+    time: entry.time,
+    ...(managesOwner(entry) && { fieldsV1: OWNER_FIELD_SET }),
+  }));
 }
 
 function intern(value: object): object {

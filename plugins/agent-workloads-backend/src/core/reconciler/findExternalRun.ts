@@ -45,7 +45,9 @@ export async function findExternalRun(
   const cached = store.externalWorkflows.get(ref);
   const isUsable =
     cached?.metadata.uid === workflowRef.uid &&
-    !isFromEarlierAttempt(cached, status);
+    !isFromEarlierAttempt(cached, status) &&
+    // It may be from before the end that the status records, and would then look like a retry.
+    !(isFinalPhase(status.phase) && !cached.status?.finishedAt);
   const workflow = isUsable ? cached : await store.readWorkflow(ref);
   if (workflow?.metadata.uid !== workflowRef.uid) return lost(DELETED);
   if (

@@ -512,3 +512,16 @@ it('records queued and paused runs, and names the holder only to those who may r
   expect((await get(path)).wait).toEqual({ ...wait, otherHolders: 1 });
   restricted.mockRestore();
 });
+
+it('says nothing about the approval requirements of a run without a gate', async () => {
+  const { start, run, settle } = await setUp({
+    unknownRequester: 'twoApprovers',
+  });
+  await start();
+  await run('a');
+  await settle();
+  const [workload] = api.store.workloads.list();
+  expect(workload?.status?.conditions).toContainEqual(
+    expect.objectContaining({ type: 'Accepted', reason: 'Valid' }),
+  );
+});

@@ -124,6 +124,7 @@ function StepNames({ steps }: { steps: Next['afterApprove'] }) {
                 {t('gate.next.when')} <code>{step.when}</code>
               </Muted>
             )}
+            {step.isSuspend && <Muted> {t('gate.next.isSuspend')}</Muted>}
             {step.startsWithSuspend && (
               <Muted> {t('gate.next.startsWithSuspend')}</Muted>
             )}

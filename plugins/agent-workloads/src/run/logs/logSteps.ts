@@ -40,14 +40,14 @@ export function listOwnContainers(
     : [step.pod?.containers[0]?.name ?? 'main'];
 }
 
-/** The containers of a step's pod, starting with its own. A failed init container comes first. */
+/** The containers of a step's pod, starting with the one that blocks or failed it, and then its own. */
 export function listContainers(
   step: NodeView,
   nodes: readonly NodeView[],
 ): string[] {
   const listed = step.pod?.containers.map(({ name }) => name) ?? [];
   const all = [
-    step.blocked?.container ?? [],
+    step.blocked?.container ?? step.failedContainer ?? [],
     listOwnContainers(step, nodes),
     // An older archive doesn't have the pod.
     listed.length > 0 ? listed : ARGO_CONTAINERS,

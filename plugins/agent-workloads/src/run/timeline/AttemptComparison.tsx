@@ -80,7 +80,7 @@ export type Side = {
   onlyHere: string;
 };
 
-/** Two attempts side by side: their steps, and which values and outputs differ. Loads the other one. */
+/** Two attempts side by side: their steps, and which images, values and outputs differ. Loads the other one. */
 export const AttemptComparison = (props: {
   shown: Side;
   other: Omit<Side, 'view'> & { attempt: number };
@@ -105,7 +105,10 @@ function Table(props: { shown: Side; other: Side }) {
   const t = useText();
   const rows = useRowStyles();
   const both = useMemo(() => [shown, other] as const, [shown, other]);
-  const { inputs, outputs, pairs } = useStructuralMemo(both, compareAttempts);
+  const { images, inputs, outputs, pairs } = useStructuralMemo(
+    both,
+    compareAttempts,
+  );
   const values = useRunValues(props.shown.workload, shown);
   const others = useRunValues(props.other.workload, other);
   const isIncomplete = both.some(view => view.parametersProblem);
@@ -166,6 +169,7 @@ function Table(props: { shown: Side; other: Side }) {
           difference=""
         />
       )}
+      <Changes kind="image" changes={images} />
       <Changes
         kind="input"
         changes={[...entered, ...inputs.filter(isNotYetListed)]}
@@ -240,7 +244,7 @@ function Row(props: {
 }
 
 function Changes(props: {
-  kind: 'input' | 'output' | 'action';
+  kind: 'image' | 'input' | 'output' | 'action';
   changes: ReadonlyArray<Change & { step?: string }>;
 }) {
   const t = useText();

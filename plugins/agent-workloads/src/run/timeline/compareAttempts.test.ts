@@ -108,3 +108,25 @@ it('does not compare the time of a step that has not ended', () => {
   const ended = { startedAt, finishedAt: startedAt };
   expect(compareDurations([{ startedAt }, ended])).toBeUndefined();
 });
+
+it('names a changed image once, and none for a step that has no pod', () => {
+  const withImage = (name: string, image: string): NodeView => ({
+    ...aStep(name),
+    pod: { name, containers: [{ name: 'main', image }, { name: 'wait' }] },
+  });
+  const { images } = compareAttempts([
+    attempt('new', [
+      withImage('new.read', 'etl:2'),
+      withImage('new.load', 'etl:2'),
+      aStep('new.tell'),
+    ]),
+    attempt('old', [
+      withImage('old.read', 'etl:1'),
+      withImage('old.load', 'etl:1'),
+      withImage('old.tell', 'mail:1'),
+    ]),
+  ]);
+  expect(images).toEqual([
+    { step: 'read', name: 'main', shown: 'etl:2', other: 'etl:1' },
+  ]);
+});

@@ -26,11 +26,12 @@ export type Change = {
   isUnknown?: true;
 };
 
-/** An input or output of a step that differs. */
+/** An image, input or output of a step that differs. */
 export type StepChange = Change & { step: string };
 
 /** What two attempts have in common, and what not. */
 export type Comparison = {
+  images: readonly StepChange[];
   inputs: readonly StepChange[];
   outputs: readonly StepChange[];
   pairs: readonly StepPair[];
@@ -43,8 +44,9 @@ export function compareAttempts([shown, other]: readonly [
   const pairs = pairSteps(shown, other);
   return {
     pairs,
-    inputs: listStepChanges(pairs, 'inputs'),
-    outputs: listStepChanges(pairs, 'outputs'),
+    images: listStepChanges(pairs, listImages),
+    inputs: listStepChanges(pairs, step => step.inputs),
+    outputs: listStepChanges(pairs, step => step.outputs),
   };
 }
 
@@ -93,16 +95,14 @@ function indexSteps(attempt: Attempt): Map<string, NodeView> {
 /** The values that differ. Names one that many steps share only once, with the first step. */
 function listStepChanges(
   pairs: readonly StepPair[],
-  part: 'inputs' | 'outputs',
+  select: (step: NodeView) => NodeView['inputs'],
 ): StepChange[] {
   const changes = new Map<string, StepChange>();
   for (const { displayName, shown, other } of pairs) {
     // A step that has not started has no inputs yet.
-    if (shown?.[part] && other?.[part]) {
-      for (const change of diffValues(
-        toValueMap(shown[part]),
-        toValueMap(other[part]),
-      )) {
+    const [own, others] = [shown, other].map(step => step && select(step));
+    if (own && others) {
+      for (const change of diffValues(toValueMap(own), toValueMap(others))) {
         const key = JSON.stringify(change);
         if (!changes.has(key))
           changes.set(key, { step: displayName, ...change });
@@ -110,6 +110,13 @@ function listStepChanges(
     }
   }
   return [...changes.values()];
+}
+
+/** By container. Undefined if the step's pod or its template is unknown. */
+function listImages({ pod }: NodeView): NodeView['inputs'] {
+  return pod?.containers.length
+    ? pod.containers.map(({ name, image }) => ({ name, value: image }))
+    : undefined;
 }
 
 /** Values by their names. Undefined for one that exists but isn't known, such as one from a ConfigMap. */

@@ -198,3 +198,44 @@ describe('stepGraph', () => {
     expect(computeProgress(graph, plan)).toEqual({ done: 0, total: 3 });
   });
 });
+
+it('lists the items of a loop in order, also outside the plan', () => {
+  const items = (loop: string, ...indexes: number[]) =>
+    indexes.map(index =>
+      node(`.${loop}(${index}:day)`, { type: 'Pod', phase: 'Succeeded' }),
+    );
+  const graph = buildStepGraph({
+    workflowName: NAME,
+    nodes: byId(...items('load', 10, 0, 2), ...items('onExit.tell', 1, 0)),
+    plan: [step('.load', { loop: true })],
+  });
+  expect(graph.map(({ displayName }) => displayName)).toEqual([
+    'load(0:day)',
+    'load(2:day)',
+    'load(10:day)',
+    'onExit.tell(0:day)',
+    'onExit.tell(1:day)',
+  ]);
+});
+
+it.each([
+  ['migrate: Error (exit code 3)', 'migrate'],
+  ['init: Error (exit code 64): artifact data failed to load', 'init'],
+  ['main: Error (exit code 1)', undefined],
+  [
+    'wait: Error (exit code 64): open /out: no such file or directory',
+    undefined,
+  ],
+  ['error: the pod was deleted', undefined],
+])(
+  'takes the container whose log tells the cause from "%s"',
+  (message, expected) => {
+    const [view] = buildStepGraph({
+      workflowName: NAME,
+      nodes: byId(node('.load', { type: 'Pod', phase: 'Error', message })),
+      plan: [step('.load')],
+    });
+    expect(view).toMatchObject({ phase: 'Error' });
+    expect(view?.failedContainer).toBe(expected);
+  },
+);

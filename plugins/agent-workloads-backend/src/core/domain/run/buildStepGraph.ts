@@ -14,6 +14,7 @@ import {
 import { INIT_KILLED_PATTERN } from '../argo/pods/findFailureKind';
 import { truncate } from '../text';
 import { hasFailed } from '../argo/nodes/hasFailed';
+import { sortLoopItems } from '../argo/nodes/sortLoopItems';
 
 export interface StepGraphOptions {
   /** Name of the Workflow. Undefined before it exists. */
@@ -41,6 +42,7 @@ class NodeIndex {
   readonly #byName = new Map<string, ArgoNode>();
   readonly #byId: Readonly<Record<string, ArgoNode>>;
   readonly #tries = new Set<string>();
+  readonly #leaves: readonly ArgoNode[];
   /** The leaves within each loop or retried group, by its name. */
   readonly #items: Map<string | undefined, ArgoNode[]>;
 
@@ -53,8 +55,13 @@ class NodeIndex {
           if (nodes[child]?.name.startsWith(`${node.name}(`))
             this.#tries.add(child);
     }
+    this.#leaves = sortLoopItems(
+      Object.values(nodes).filter(
+        node => LEAF_NODE_TYPES.has(node.type) && !this.#tries.has(node.id),
+      ),
+    );
     this.#items = Map.groupBy(
-      this.listLeaves(),
+      this.#leaves,
       ({ name }) => /^([^(]*)\(/.exec(name)?.[1],
     );
   }
@@ -71,10 +78,8 @@ class NodeIndex {
     });
   }
 
-  listLeaves(): ArgoNode[] {
-    return Object.values(this.#byId).filter(
-      node => LEAF_NODE_TYPES.has(node.type) && !this.#tries.has(node.id),
-    );
+  listLeaves(): readonly ArgoNode[] {
+    return this.#leaves;
   }
 
   /** The nodes of a planned step. A loop has one for each item, and a node of its own only in a DAG. */
@@ -179,6 +184,7 @@ function toNodeView(node: ArgoNode, index: NodeIndex): NodeView {
     pod.type === 'Pod' && pod.phase === 'Pending'
       ? findPodStartProblem(pod.message ?? '')
       : undefined;
+  const failedContainer = findFailedContainer(pod);
   return {
     id: node.id,
     name: node.name,
@@ -197,12 +203,23 @@ function toNodeView(node: ArgoNode, index: NodeIndex): NodeView {
       node.outputs?.parameters ?? last?.outputs?.parameters,
     ),
     ...(blocked && { blocked }),
+    ...(failedContainer && { failedContainer }),
     ...(exitCode !== undefined && { exitCode }),
     ...(tries.length > 0 && {
       attempts: tries.length,
       tries: tries.map(toTryView),
     }),
   };
+}
+
+/** Argo names the container that failed a pod. If that is `wait`, the step didn't write an output, so its own log tells why. */
+function findFailedContainer(pod: ArgoNode): string | undefined {
+  if (pod.type !== 'Pod' || !hasFailed(pod)) return undefined;
+  const [, name] =
+    /^([a-z0-9][-a-z0-9]{0,62}): \w+ \(exit code \d+\)/.exec(
+      pod.message ?? '',
+    ) ?? [];
+  return name === 'main' || name === 'wait' ? undefined : name;
 }
 
 function toTryView(node: ArgoNode) {

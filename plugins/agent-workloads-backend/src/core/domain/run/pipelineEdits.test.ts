@@ -4,6 +4,7 @@ import {
   computeSharedFieldsDigest,
   SHARED_FIELDS_ANNOTATION,
 } from '../pipeline/sharedFields';
+import { compactForCache } from '../../kube/compactForCache';
 
 it.each([
   ['an image', '{{workflow.parameters.agent_image}}', 'agent:2', true],
@@ -60,3 +61,45 @@ it.each([
   const run = aWorkflow('waiting', { metadata: { annotations } });
   expect(hasPipelineChanged(run, () => aTemplate())).toBe(expected);
 });
+
+describe.each(['WorkflowTemplate', 'ClusterWorkflowTemplate'] as const)(
+  'a cached %s',
+  kind => {
+    const [BEFORE, AFTER] = ['2020-01-01T00:00:00Z', '2040-01-01T00:00:00Z'];
+    const aWritten = (times: Array<string | undefined>, spec: object = {}) =>
+      compactForCache({
+        ...aTemplate({ spec }),
+        kind,
+        metadata: {
+          ...aTemplate().metadata,
+          generation: 2,
+          managedFields: times.map(time => ({ manager: 'kubectl', time })),
+        },
+      });
+
+    it.each([
+      [[BEFORE], false],
+      [[BEFORE, AFTER], true],
+      [[BEFORE, undefined], true],
+      [[], true],
+    ])(
+      'with a field that Argo ignores, and written at %j, counts as changed: %s',
+      (times, expected) => {
+        const pipeline = aWritten(times, { ttlSecondsAfterFinished: 300 });
+        expect(hasPipelineChanged(aWorkflow('waiting'), () => pipeline)).toBe(
+          expected,
+        );
+      },
+    );
+
+    it('counts as changed after a removal, which leaves no time', () => {
+      const digest = computeSharedFieldsDigest(
+        aTemplate({ spec: { onExit: 'dom' } }),
+      );
+      const run = aWorkflow('waiting', {
+        metadata: { annotations: { [SHARED_FIELDS_ANNOTATION]: digest } },
+      });
+      expect(hasPipelineChanged(run, () => aWritten([BEFORE]))).toBe(true);
+    });
+  },
+);

@@ -46,19 +46,24 @@ export function listPipelineEdits(
   const { spec, status, metadata } = workflow;
   const findEdited: TemplateLookup = (name, clusterScope) => {
     const found = lookup(name, clusterScope);
-    const isUntouched =
-      found?.metadata.generation === 1 &&
-      found.metadata.creationTimestamp < metadata.creationTimestamp;
-    return isUntouched ? undefined : found;
+    return found && wasLastWrittenBefore(found, metadata.creationTimestamp)
+      ? undefined
+      : found;
   };
   const ref = spec.workflowTemplateRef;
-  const pipeline = ref && findEdited(ref.name, ref.clusterScope === true);
+  const own = ref && lookup(ref.name, ref.clusterScope === true);
+  const pipeline =
+    own &&
+    (!wasLastWrittenBefore(own, metadata.creationTimestamp) ||
+      hasOtherSharedFields(own, workflow))
+      ? own
+      : undefined;
   const referenced = Object.entries(status?.storedTemplates ?? {}).flatMap(
     ([key, stored]) => {
       // An inline template has a longer key, and is also part of its group.
       const [scope, name = '', step, inline] = key.split('/');
       const source = findEdited(name, scope === 'cluster');
-      if (!source || source === pipeline || inline) return [];
+      if (!source || source === own || inline) return [];
       const current = source.spec.templates?.find(each => each.name === step);
       return compareTemplates(
         name,
@@ -71,6 +76,31 @@ export function listPipelineEdits(
     ...(pipeline ? compareWithRun(pipeline, workflow, connection) : []),
     ...referenced,
   ];
+}
+
+/**
+ * Such a template needs no comparison, which would take a field that Argo ignores for an edit. Minimal CRDs keep those
+ * fields. Kubernetes records no time for a write that only removes a field.
+ */
+function wasLastWrittenBefore(
+  { metadata }: WorkflowTemplate,
+  time: string,
+): boolean {
+  const { generation, creationTimestamp, managedFields = [] } = metadata;
+  const writes =
+    generation === 1
+      ? [creationTimestamp]
+      : managedFields.map(entry => entry.time);
+  return writes.length > 0 && writes.every(at => at !== undefined && at < time);
+}
+
+/** Only a run that Backstage launched has their digest. */
+function hasOtherSharedFields(
+  pipeline: WorkflowTemplate,
+  { metadata }: Workflow,
+): boolean {
+  const digest = metadata.annotations?.[SHARED_FIELDS_ANNOTATION];
+  return Boolean(digest) && digest !== computeSharedFieldsDigest(pipeline);
 }
 
 function compareWithRun(
@@ -104,9 +134,10 @@ function compareWithRun(
 
 function compareSharedFields(
   pipeline: WorkflowTemplate,
-  { metadata, spec }: Workflow,
+  workflow: Workflow,
   stored: ArgoWorkflowSpec,
 ): PipelineEdit[] {
+  const { metadata, spec } = workflow;
   const {
     templates: _templates,
     arguments: _arguments,
@@ -120,8 +151,8 @@ function compareSharedFields(
         ? { kind: name === 'ttlStrategy' ? 'ttl' : 'other' }
         : [],
   );
+  if (!hasOtherSharedFields(pipeline, workflow)) return edits;
   const digest = metadata.annotations?.[SHARED_FIELDS_ANNOTATION];
-  if (!digest || digest === computeSharedFieldsDigest(pipeline)) return edits;
   // The template's own TTL was a part of the stored one.
   const parts = Object.entries(stored.ttlStrategy ?? {}).reduce<object[]>(
     (all, [name, seconds]) =>

@@ -180,13 +180,34 @@ export function isOnlyWatched(
 /** `argo retry` keeps the Workflow's UID and its node IDs, and resets their start times. */
 export function wasRetried(
   workflow: Workflow,
-  { startedAt, gates = [] }: AgentWorkloadStatus,
+  status: AgentWorkloadStatus,
 ): boolean {
+  const { startedAt, gates = [] } = status;
+  if (wasRetriedAtOnce(workflow, status)) return true;
   if (isLater(workflow.status?.startedAt, startedAt)) return true;
   const reading = readNodes(workflow.status);
   const nodes = 'nodes' in reading ? reading.nodes : {};
   return gates.some(({ nodeId, openedAt }) =>
     isLater(nodes[nodeId]?.startedAt, openedAt),
+  );
+}
+
+/**
+ * Argo counts in seconds, so a run that failed within its first second can have the same start after a retry. Only a
+ * retry changes a Workflow that has failed, but a version from before the failure looks the same.
+ */
+function wasRetriedAtOnce(
+  { metadata, status }: Workflow,
+  { argoPhase, startedAt, finishedAt }: AgentWorkloadStatus,
+): boolean {
+  const isFailure = (phase: string | undefined) =>
+    phase === 'Failed' || phase === 'Error';
+  return (
+    isFailure(argoPhase) &&
+    startedAt !== undefined &&
+    startedAt === finishedAt &&
+    !metadata.deletionTimestamp &&
+    (!isFailure(status?.phase) || isLater(status?.finishedAt, finishedAt))
   );
 }
 

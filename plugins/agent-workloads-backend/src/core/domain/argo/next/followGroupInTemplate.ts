@@ -16,6 +16,7 @@ export interface NextStep {
   when?: string;
   depends?: string;
   handler?: string;
+  isSuspend?: boolean;
   startsWithSuspend?: boolean;
   mayBeStopped?: boolean;
 }

@@ -35,7 +35,7 @@ export function describeStartGate(
   };
 }
 
-/** Lists the steps that the run may still start, with their arguments. A retry doesn't repeat those that it has kept. */
+/** Lists the steps and gates that the run may still start, with their arguments. A retry doesn't repeat those that it has kept. */
 export function previewStartSteps(
   workflow: Workflow,
   nodes: Readonly<Record<string, ArgoNode>>,
@@ -43,7 +43,10 @@ export function previewStartSteps(
 ): NextSteps {
   const { name: run } = workflow.metadata;
   const spec = getEffectiveSpec(workflow);
-  const { steps, isComplete } = listRemainingSteps(workflow, nodes, mayShow);
+  const { steps, isComplete } = listRemainingSteps(workflow, nodes, {
+    mayShow,
+    listsSuspends: true,
+  });
   const show = showReleasedSteps(steps);
   // The name is empty if the entrypoint or the exit handler is a single step.
   const listNames = (isExit: boolean) => [
@@ -54,6 +57,11 @@ export function previewStartSteps(
         .map(({ path }) => path[isExit ? 2 : 1] ?? ''),
     ),
   ];
+  const suspends = new Set(
+    steps.flatMap(({ path, called }) =>
+      called?.template.suspend && path.length === 2 ? path[1] : [],
+    ),
+  );
   const [names, exitNames] = [listNames(false), listNames(true)];
   const exit = getExitHook(spec);
   const handler = exit?.template ?? exit?.templateRef?.template;
@@ -63,6 +71,7 @@ export function previewStartSteps(
     afterApprove: names.slice(0, MAX_LISTED_STEPS).map(name =>
       show(`${run}${name.startsWith('hooks.') ? '.' : '/'}${name}`, {
         name: name || String(spec.entrypoint),
+        ...(suspends.has(name) && { isSuspend: true }),
       }),
     ),
     ...(handler && {

@@ -101,13 +101,16 @@ export class ReleaseWalk {
   readonly #source: TemplateSource<string>;
   readonly #isGate: (task: ArgoTask, template: ArgoTemplate) => boolean;
   readonly #mayShow: MayShow;
+  readonly #listsSuspends: boolean;
   #visits = 0;
 
   constructor(
     workflow: Workflow,
     isGate: (task: ArgoTask, template: ArgoTemplate) => boolean,
     mayShow: MayShow,
+    { listsSuspends = false } = {},
   ) {
+    this.#listsSuspends = listsSuspends;
     this.#workflow = workflow;
     this.#source = createRunSource(workflow);
     this.#isGate = isGate;
@@ -237,6 +240,12 @@ export class ReleaseWalk {
     const found = resolveTemplate(task, place.scope, this.#source);
     const template = found?.template;
     this.reachesSuspend ||= Boolean(template?.suspend);
+    if (template?.suspend && this.#listsSuspends)
+      this.steps.push({
+        path: [...place.path, task.name],
+        called: found,
+        arguments: new Map(),
+      });
     if (template?.suspend)
       return this.#isCertainGate(task, template) ? WAITS : ANY;
     this.#visits += 1 + (template ? listTemplateTasks(template).length : 0);

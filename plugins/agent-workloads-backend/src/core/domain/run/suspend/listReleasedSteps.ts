@@ -89,10 +89,11 @@ export function listRunSteps(
 export function listRemainingSteps(
   workflow: Workflow,
   nodes: Readonly<Record<string, ArgoNode>>,
-  mayShow: MayShow = () => true,
+  options: { mayShow?: MayShow; listsSuspends?: boolean } = {},
 ): ReleasedSteps & { reachesSuspend: boolean } {
+  const { mayShow = () => true } = options;
   const { name } = workflow.metadata;
-  const walk = new ReleaseWalk(workflow, () => false, mayShow);
+  const walk = new ReleaseWalk(workflow, () => false, mayShow, options);
   try {
     const toVariables = createVariableReader(mayShow, SECRET);
     const variables = toVariables(listGlobals(workflow, nodes));
