@@ -26,6 +26,8 @@ import { JobDetails } from './JobDetails';
 import { JobNotice } from './JobNotice';
 import { JobRuns } from './JobRuns';
 import { JobStateLabel } from './JobStateLabel';
+import { JobTimes } from './JobTimes';
+import { UnrepairedRuns } from './MissingWork';
 import { NextRun } from './NextRun';
 import { ScheduleControls } from './ScheduleControls';
 import { ScheduleDifferences } from './ScheduleDifferences';
@@ -80,11 +82,7 @@ function JobContent(props: { jobRef: JobRef; schedule?: ScheduleView }) {
     <>
       <PageHeader
         title={toHeadline(schedule?.objective ?? '') || name}
-        back={
-          kind === 'Template'
-            ? { to: links.workloads(), label: t('workload.back.workloads') }
-            : { to: links.schedules(), label: t('schedule.one.back') }
-        }
+        back={{ to: links.schedules(), label: t('schedule.one.back') }}
         actions={
           schedule ? (
             <ScheduleControls schedule={schedule} />
@@ -127,6 +125,8 @@ function JobContent(props: { jobRef: JobRef; schedule?: ScheduleView }) {
       )}
       {schedule && <ScheduleDifferences schedule={schedule} />}
       {runnable && <BackfillProgress cron={runnable} />}
+      {job &&
+        (isTemplate ? <UnrepairedRuns job={job} /> : <JobTimes job={job} />)}
       <JobRuns scope={scope}>
         {job?.isExcluded && job.state !== 'NotChecked' && (
           <Muted>{t('schedule.cron.one.excluded')}</Muted>
@@ -150,7 +150,9 @@ function Summary({ job }: { job: JobView }) {
   const facts = [
     t(`schedule.kind.${job.kind}`),
     when.join('; '),
-    Boolean(job.nextRuns?.length) && <NextRun job={job} />,
+    job.state !== 'CannotStart' && Boolean(job.nextRuns?.length) && (
+      <NextRun job={job} />
+    ),
     ['NotChecked', 'NoResult'].includes(job.state) && job.message,
   ];
   return (

@@ -15,6 +15,7 @@ import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { useTimeFormat } from '../shared/hooks/useTimeFormat';
 import { toneColor } from '../shared/theme/toneColors';
+import { canOpenRunNow } from './backfill/RunNowDialog';
 import { RunNowButton } from './CronWorkflowControls';
 import { formatMissing } from './formatMissing';
 import { formatSchedule, formatTimeZone } from './formatSchedule';
@@ -141,11 +142,11 @@ function When({ job }: { job: JobView }) {
 function RunNow({ job }: { job: JobView }) {
   const t = useText();
   if (job.kind !== 'CronWorkflow' || !job.refusals) return null;
-  if (!job.refusals.run) return <RunNowButton cron={job} isInRow />;
+  if (canOpenRunNow(job)) return <RunNowButton cron={job} isInRow />;
   return (
     <Muted as="div">
       <LazyDetails summary={t('schedule.cannotRun')}>
-        <RefText text={job.refusals.run} />
+        <RefText text={job.refusals.run ?? ''} />
       </LazyDetails>
     </Muted>
   );

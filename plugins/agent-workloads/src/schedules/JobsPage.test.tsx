@@ -30,7 +30,7 @@ describe('JobsPage', () => {
         /^migration.*Stopped/,
         /^reindex.*Suspended/,
         /^tax-report.*No result/,
-        /^resize-imagesTemplate.*Failing2 failed runs aren’t repaired.*argo submitNo runs/,
+        /^resize-imagesTemplate.*Failing2 failed runs aren’t repaired.*argo submitNo finished runs/,
         /Schedule.*weekly-prices.*Every Monday at 6:00.*UTC/,
         /often.*Every 30 minutes, between 06:00.* Monday through Friday/,
       ].map(pattern => expect.stringMatching(pattern)),

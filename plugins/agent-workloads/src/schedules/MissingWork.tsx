@@ -3,16 +3,15 @@ import type {
   JobView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Link } from '@backstage/core-components';
-import Button from '@material-ui/core/Button';
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { ButtonRow } from '../shared/components/ButtonRow';
 import { Notice } from '../shared/components/Notice';
-import { RefText } from '../shared/components/RefText';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { useTimeFormat } from '../shared/hooks/useTimeFormat';
-import { DismissDialog, type MissingItem } from './DismissDialog';
+import type { MissingItem } from './DismissDialog';
 import { formatMissing } from './formatMissing';
+import { MissingActions } from './MissingActions';
 import { useZoneFormat } from './useZoneFormat';
 
 const SHOWN_ITEMS = 5;
@@ -55,14 +54,11 @@ function MissingNotice(props: {
   /** Newest first. */
   items: readonly MissingItem[];
   count: number;
-  /** Beside Dismiss. */
-  children?: ReactNode;
 }) {
   const { job, items, count } = props;
-  const { cluster, namespace, kind, refusals } = job;
+  const { cluster, namespace, kind } = job;
   const t = useText();
   const links = useLinks();
-  const [isDismissing, setDismissing] = useState(false);
   const lines: ReactNode[] = items
     .slice(0, SHOWN_ITEMS)
     .map(({ title, detail, run }) => (
@@ -101,33 +97,7 @@ function MissingNotice(props: {
           {t(`schedule.missing.repair.${kind}`)}
         </p>
       )}
-      <ButtonRow style={{ marginTop: 12 }}>
-        {props.children}
-        {refusals?.dismiss ? (
-          <span>
-            <RefText
-              text={t('schedule.missing.dismiss.refused', {
-                reason: refusals.dismiss,
-              })}
-            />
-          </span>
-        ) : (
-          <Button
-            variant="outlined"
-            color="inherit"
-            onClick={() => setDismissing(true)}
-          >
-            {t('schedule.missing.dismiss.action')}
-          </Button>
-        )}
-      </ButtonRow>
-      {isDismissing && (
-        <DismissDialog
-          job={job}
-          items={items}
-          onClose={() => setDismissing(false)}
-        />
-      )}
+      <MissingActions job={job} items={items} />
     </Notice>
   );
 }

@@ -80,7 +80,7 @@ export const scheduleMessages = {
       Stopped: 'stopped',
       Missed: 'missed',
       Dismissed: 'dismissed',
-      NoRun: 'not due',
+      NoRun: 'without a run',
     },
   },
   missing: {
@@ -91,19 +91,26 @@ export const scheduleMessages = {
     runs_one: '{{count}} failed run isn’t repaired',
     runs_other: '{{count}} failed runs aren’t repaired',
     more: 'and {{number}} more',
+    run: {
+      days: 'Run missing days',
+      times: 'Run missing times',
+      refused: 'You can’t run them here: {{reason}}.',
+      active: 'You can run them when the active backfill has ended.',
+    },
     repair: {
       Schedule:
         'To repair a failed run, open it and select Retry. A time without a run can only be dismissed.',
       Template:
         'To repair a run, open it and select Retry or Run again. Only a success with the same values counts.',
     },
+    refused: 'You can’t run or dismiss them here: {{reason}}.',
     dismiss: {
       action: 'Dismiss',
       title: 'Dismiss missing work of {{name}}',
       effect:
         'Select the work that is no longer needed. It stops counting as missing, and nothing runs. You can’t undo this.',
       all: 'Select all',
-      refused: 'You can’t dismiss this: {{reason}}',
+      refused: 'You can’t dismiss them: {{reason}}.',
     },
   },
   cannotRun: 'Can’t run now',

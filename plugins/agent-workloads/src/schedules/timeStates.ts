@@ -5,7 +5,7 @@ export type TimeState = JobTime['state'];
 
 export const TIME_TONES: Record<TimeState, Tone> = {
   Failed: 'failed',
-  Missed: 'blocked',
+  Missed: 'expired',
   Stopped: 'stopped',
   Running: 'running',
   Succeeded: 'ok',

@@ -7,17 +7,12 @@ import type { ReactNode } from 'react';
 import { StatusLabel } from '../../shared/components/StatusLabel';
 import { useText } from '../../shared/hooks/useText';
 import type { Tone } from '../../shared/theme/tone';
+import { TIME_TONES } from '../timeStates';
 
 type Time = JobTime | BackfillView['times'][number];
 
 const TONES: Record<Time['state'], Tone> = {
-  Succeeded: 'ok',
-  Running: 'running',
-  Failed: 'failed',
-  Stopped: 'stopped',
-  Missed: 'expired',
-  Dismissed: 'skipped',
-  NoRun: 'idle',
+  ...TIME_TONES,
   NotStarted: 'idle',
   Unknown: 'blocked',
 };

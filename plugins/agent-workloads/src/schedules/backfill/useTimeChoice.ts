@@ -4,16 +4,12 @@ import type {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useMemo, useState } from 'react';
 import type { ServerQuery } from '../../shared/hooks/useServerQuery';
+import { isMissing } from '../timeStates';
 import { toDay, toTimeRange, type DayRange } from './days';
 import { useOfferedTimes, type CronRef } from './useBackfills';
 
 /** The backend's limit. */
 export const MAX_TIMES = 100;
-const MISSING: ReadonlyArray<JobTime['state']> = [
-  'Failed',
-  'Stopped',
-  'Missed',
-];
 
 export type RunMode = 'missing' | 'range' | 'now';
 
@@ -53,9 +49,7 @@ export function useTimeChoice(
   const { timeZone, preselected, mayRunNow } = options;
   const [input, setInput] = useState<Input & { isChanged?: true }>({});
   const recent = useOfferedTimes(cron, {});
-  const missing = (recent.data?.items ?? []).filter(({ state }) =>
-    MISSING.includes(state),
-  );
+  const missing = (recent.data?.items ?? []).filter(isMissing);
   const wanted = preselected.map(Date.parse).sort((a, b) => a - b);
   const needsRange = wanted.some(ms =>
     missing.every(({ time }) => Date.parse(time) !== ms),
