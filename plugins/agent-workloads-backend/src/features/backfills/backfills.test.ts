@@ -64,6 +64,7 @@ it("writes the times with the offset of Argo's own last run", async () => {
     kind: 'Workflow',
     metadata: {
       namespace: 'demo',
+      uid: 'own',
       name: `backup-${Date.parse(lastScheduledTime) / 1000}`,
       annotations: { [SCHEDULED_TIME_ANNOTATION]: '2026-11-23T00:30:00+01:00' },
     },
@@ -284,7 +285,7 @@ describe('it ends before the next time', () => {
   const rule = {
     name: 'production',
     beforeStart: true,
-    match: { template: ['deploy'] },
+    match: { template: ['deploy'], parameters: {} },
     approvers: ['group:default/risk'],
     requiredApprovals: 1,
   };
