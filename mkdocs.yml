@@ -29,6 +29,7 @@ nav:
       - how-to/control-runs.md
       - how-to/approve.md
       - how-to/schedules.md
+      - how-to/backfill.md
       - how-to/notifications.md
       - how-to/audit-decisions.md
       - reference/connected-namespaces.md

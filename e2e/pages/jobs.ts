@@ -1,6 +1,8 @@
 import type { JobTimeList } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Page } from '@playwright/test';
 // eslint-disable-next-line @backstage/no-relative-monorepo-imports -- The plugin doesn't publish its examples.
+import * as backfills from '../../plugins/agent-workloads/dev/backfills';
+// eslint-disable-next-line @backstage/no-relative-monorepo-imports -- The plugin doesn't publish its examples.
 import * as examples from '../../plugins/agent-workloads/dev/jobs';
 
 const nightly = examples.aNightlyJob();
@@ -35,6 +37,11 @@ function answersFor(name: string, state?: 'Failed') {
     { path: `/jobs/*/*/*/${name}`, json: { ...job } },
     { path: `/jobs/*/*/*/${name}/times*`, json: { items: [] } },
     { path: `/cron-workflows/*/*/${name}`, json: { ...cron } },
+    { path: `/cron-workflows/*/*/${name}/backfills`, json: { items: [] } },
+    {
+      path: `/cron-workflows/*/*/${name}/run-preview`,
+      json: backfills.RISKY_PREVIEW,
+    },
     {
       path: '/workloads*archived=true*',
       json: { items: runs.slice(0, 20), total: runs.length, nextCursor: '20' },
@@ -71,7 +78,6 @@ const withTimes = (
     ...answersFor(nightly.name),
     { path: '/jobs/*/*/*/nightly-etl', json: { ...nightly, ...change } },
     { path: '/jobs/*/*/*/nightly-etl/times*', json: times },
-    { path: '/cron-workflows/*/*/nightly-etl/backfills*', json: { items: [] } },
     {
       path: '/workloads*archived=true*',
       json: { items: toRuns(times).slice(0, 20), total: toRuns(times).length },
@@ -163,6 +169,27 @@ export const JOB_PAGES = [
     act: (page: Page) => page.getByRole('button', { name: 'Run now' }).click(),
     part: 'dialog' as const,
     says: 'current steps and values',
+  },
+  {
+    name: 'job-backfill-dialog',
+    ...withTimes({
+      items: backfills.listNights(Array<'Missed'>(100).fill('Missed')),
+    }),
+    act: (page: Page) => page.getByRole('button', { name: 'Run now' }).click(),
+    part: 'dialog' as const,
+    says: '100 of 100 selected',
+  },
+  {
+    name: 'job-backfill',
+    path: THREE_MISSING.path,
+    answer: [
+      ...THREE_MISSING.answer,
+      {
+        path: '/cron-workflows/*/*/*/backfills',
+        json: { items: [backfills.aBackfill()] },
+      },
+    ],
+    says: 'Backfill in progress',
   },
   {
     name: 'job-run-now-refused',

@@ -143,7 +143,11 @@ it('gives each run its time, and continues after a restart without repeating one
   const ended = await second.until('it has ended', each => each.finishedAt);
   expect(ended).toMatchObject({
     state: 'Completed',
-    times: [{ state: 'Succeeded' }, { state: 'Failed' }, { state: 'Succeeded' }],
+    times: [
+      { state: 'Succeeded' },
+      { state: 'Failed' },
+      { state: 'Succeeded' },
+    ],
   });
   const { items } = await admin.request<{ items: Workflow[] }>({
     method: 'GET',

@@ -32,6 +32,9 @@ export function globalParameters(
     ),
   };
   const { labels = {}, annotations = {} } = metadata;
+  const scheduledTime = annotations['workflows.argoproj.io/scheduled-time'];
+  if (scheduledTime !== undefined)
+    globals['workflow.scheduledTime'] = scheduledTime;
   for (const [name, value] of Object.entries({ labels, annotations })) {
     globals[`workflow.${name}`] = JSON.stringify(value);
     globals[`workflow.${name}.json`] = JSON.stringify(value);

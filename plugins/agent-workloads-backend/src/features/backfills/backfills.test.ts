@@ -43,7 +43,11 @@ it('runs the times oldest first and one at a time, past a failure, and tells its
   expect(backfill).toMatchObject({
     state: 'Completed',
     canStop: false,
-    times: [{ state: 'Succeeded' }, { state: 'Failed' }, { state: 'Succeeded' }],
+    times: [
+      { state: 'Succeeded' },
+      { state: 'Failed' },
+      { state: 'Succeeded' },
+    ],
   });
   expect(test.listNotices()).toEqual([
     `${GRACE} Backfill completed: backup. 3 times: 2 succeeded, 1 failed.`,
@@ -130,7 +134,11 @@ describe('no time starts twice', () => {
     test.store.remove('Workflow', test.getLast().metadata);
     await test.advance();
     expect(test.listStarted()).toEqual([FIRST, SECOND]);
-    expect(await test.listStates()).toEqual(['Failed', 'Running', 'NotStarted']);
+    expect(await test.listStates()).toEqual([
+      'Failed',
+      'Running',
+      'NotStarted',
+    ]);
   });
 
   it('if two leaders overlap', async () => {
@@ -307,14 +315,19 @@ describe('it ends before the next time', () => {
 
   it('if its starter has left the catalog', async () => {
     const { api, readEnd } = await setUpSecondTime();
-    jest.spyOn(api.catalog, 'getEntitiesByRefs').mockResolvedValue({ items: [] });
+    jest
+      .spyOn(api.catalog, 'getEntitiesByRefs')
+      .mockResolvedValue({ items: [] });
     expect(await readEnd()).toEqual(abortedWith("The catalog doesn't have"));
   });
 
   it('if the CronWorkflow was created anew', async () => {
     const { store, readEnd, read } = await setUpSecondTime();
     const [cron] = store.cronWorkflows.list();
-    store.put({ ...cron, metadata: { ...cron?.metadata, uid: 'new' } } as never);
+    store.put({
+      ...cron,
+      metadata: { ...cron?.metadata, uid: 'new' },
+    } as never);
     expect(await readEnd()).toEqual(abortedWith('was deleted'));
     expect(await read()).toBeUndefined();
   });
@@ -362,7 +375,9 @@ describe('the preview', () => {
       timeZone: 'Europe/Berlin',
       nextRun: '2026-11-24T01:00:00Z',
       usesScheduledTime: false,
-      warnings: [expect.stringMatching(/failed >= 3.*0 succeeded and 2 failed/)],
+      warnings: [
+        expect.stringMatching(/failed >= 3.*0 succeeded and 2 failed/),
+      ],
     });
     putCron(spec, { phase: 'Stopped' });
     expect(await get(`${CRON}/run-preview`)).toMatchObject({

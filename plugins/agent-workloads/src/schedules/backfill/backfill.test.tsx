@@ -179,7 +179,11 @@ describe("the job's page", () => {
 it.each([
   ['Europe/Berlin', '2026-10-24T22:00:00.000Z', '2026-10-25T22:59:59.000Z'],
   ['Asia/Kathmandu', '2026-10-24T18:15:00.000Z', '2026-10-25T18:14:59.000Z'],
-  ['Pacific/Kiritimati', '2026-10-24T10:00:00.000Z', '2026-10-25T09:59:59.000Z'],
+  [
+    'Pacific/Kiritimati',
+    '2026-10-24T10:00:00.000Z',
+    '2026-10-25T09:59:59.000Z',
+  ],
 ])('finds the bounds of a day in %s', (timeZone, from, until) => {
   expect(toTimeRange({ from: '2026-10-25', until: '' }, timeZone)).toEqual({
     from,
