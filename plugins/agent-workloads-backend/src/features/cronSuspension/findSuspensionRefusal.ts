@@ -21,6 +21,11 @@ export function findSuspensionRefusal(
   if (denial || !person) return denial;
   if (store.manifestProblem)
     return new ServiceUnavailableError(store.manifestProblem);
+  const { namespace } = connection;
+  if (store.resolve(namespace, ['cronWorkflows', 'templates']).problem)
+    return new ServiceUnavailableError(
+      "The backend can't read the namespace's CronWorkflows and templates at the moment. Try again later",
+    );
   if (cron.status?.phase === 'Stopped')
     return new ConflictError(
       'Its stopStrategy has applied, so it starts no runs either way',
@@ -31,7 +36,7 @@ export function findSuspensionRefusal(
     return undefined;
   const refusal = findApprovalRefusal(
     buildSubmittedWorkflow(cron, clock.now()),
-    { connection, lookup: createTemplateLookup(store, connection.namespace) },
+    { connection, lookup: createTemplateLookup(store, namespace) },
     person,
   );
   return refusal
