@@ -148,7 +148,7 @@ export class InMemoryClusterStore implements ClusterStore {
 
   /** Deletes an object as another client would. With finalizers, it only gets a deletionTimestamp. */
   remove(
-    kind: (AgentWorkload | Workflow | WorkflowTemplate)['kind'],
+    kind: (AgentWorkload | CronWorkflow | Workflow | WorkflowTemplate)['kind'],
     ref: ObjectRef,
   ): void {
     const stored = this.#stored.get(keyOf(kind, ref));

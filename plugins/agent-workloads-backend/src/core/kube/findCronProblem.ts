@@ -94,8 +94,9 @@ function findActiveRun(
   const [run] = active.flatMap(ref => {
     const workflow = externalWorkflows.get({ namespace, name: ref?.name });
     if (!workflow || workflow.metadata.uid !== ref.uid) return [];
-    const { finishedAt, startedAt = workflow.metadata.creationTimestamp } =
-      workflow.status ?? {};
+    const { finishedAt } = workflow.status ?? {};
+    const startedAt =
+      workflow.status?.startedAt ?? workflow.metadata.creationTimestamp;
     const workload = getExternalWorkloadName(ref);
     return finishedAt ? [] : { name: ref.name, workload, startedAt };
   });

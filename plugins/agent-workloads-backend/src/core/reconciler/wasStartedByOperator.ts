@@ -27,7 +27,7 @@ export async function wasStartedByOperator(
     );
   const current = {
     attempt: isRetry ? Math.max(attempt, 2) : attempt,
-    startedAt,
+    startedAt: startedAt ?? undefined,
   };
   return repairs.list({ ...workflow.metadata, clusterUid }).then(
     all => findAttemptRepair(all, current) !== undefined,

@@ -17,7 +17,7 @@ export function toActiveRun(live: LiveWorkload): ActiveRun | undefined {
   return {
     name: resource.name,
     createdAt: workflow.metadata.creationTimestamp,
-    startedAt: workflow.status?.startedAt,
+    startedAt: workflow.status?.startedAt ?? undefined,
     deadline: getRunDeadline(workflow),
     readProgress() {
       const reading = readNodes(workflow.status);

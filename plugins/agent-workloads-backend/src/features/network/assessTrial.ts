@@ -158,10 +158,10 @@ function readStep(facts: TrialFacts, step: string): StepState {
   const node = Object.values(status?.nodes ?? {}).find(
     ({ type, templateName }) => type === 'Pod' && templateName === step,
   );
-  const { message = '', phase, startedAt = '' } = node ?? {};
+  const { message = '', phase, startedAt } = node ?? {};
   const waitedMs =
     facts.ageMs -
-    (Date.parse(startedAt) - Date.parse(metadata.creationTimestamp));
+    (Date.parse(startedAt ?? '') - Date.parse(metadata.creationTimestamp));
   const isStuck =
     isOver(facts) ||
     phase === 'Error' ||

@@ -77,7 +77,7 @@ function describeRunHooks(
     .sort();
   const names = Object.values(nodes)
     .filter(node => isStepNode(node) && node.name.startsWith(prefix))
-    .filter(({ startedAt = '' }) => firstEnd && startedAt >= firstEnd)
+    .filter(({ startedAt }) => firstEnd && startedAt && startedAt >= firstEnd)
     .map(({ name }) => name.slice(prefix.length).replace(/[.[(].*/s, ''));
   return names.length > 0
     ? `After the failure, the run's lifecycle hooks ran (${formatNames([

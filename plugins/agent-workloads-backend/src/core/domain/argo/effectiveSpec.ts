@@ -19,7 +19,7 @@ export function getRunDeadline(workflow: Workflow): string | undefined {
 
 /** Undefined if a value is missing, or if Kubernetes couldn't store the result. */
 export function addSeconds(
-  start: string | undefined,
+  start: string | null | undefined,
   seconds: number | undefined,
 ): string | undefined {
   const end = new Date(Date.parse(start ?? '') + (seconds ?? NaN) * 1000);

@@ -60,8 +60,8 @@ export interface ArgoNode {
   templateScope?: string;
   boundaryID?: string;
   message?: string;
-  startedAt?: string;
-  finishedAt?: string;
+  startedAt?: string | null;
+  finishedAt?: string | null;
   children?: string[];
   outboundNodes?: string[];
   inputs?: ArgoInputsOutputs;
@@ -136,8 +136,9 @@ export interface ArgoWorkflowSpec {
 export interface ArgoWorkflowStatus {
   phase?: '' | 'Pending' | 'Running' | 'Succeeded' | 'Failed' | 'Error';
   message?: string;
-  startedAt?: string;
-  finishedAt?: string;
+  /** Argo writes null for a time that hasn't come, and its minimal CRDs keep that. */
+  startedAt?: string | null;
+  finishedAt?: string | null;
   progress?: string;
   nodes?: Record<string, ArgoNode>;
   /** `nodes` above 1 MiB: their JSON, packed with gzip, zstd or brotli, as base64. */

@@ -13,6 +13,7 @@ export interface ManagedPipeline {
     managedFields?: ReadonlyArray<{
       manager?: string;
       operation?: string;
+      time?: string;
       fieldsV1?: unknown;
     }>;
   };

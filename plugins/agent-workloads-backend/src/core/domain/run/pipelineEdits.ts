@@ -10,6 +10,7 @@ import { canonicalJson } from '../digest';
 import { isRecord } from '../isRecord';
 import { listRunParameters } from './runParameters';
 import { listTemplateParameters } from '../pipeline/connected/templateParameters';
+import type { ManagedPipeline } from '../pipeline/findPipelineManager';
 import { listSettableNames } from '../pipeline/listSettableNames';
 import {
   computeSharedFieldsDigest,
@@ -83,7 +84,7 @@ export function listPipelineEdits(
  * fields. Kubernetes records no time for a write that only removes a field.
  */
 function wasLastWrittenBefore(
-  { metadata }: WorkflowTemplate,
+  { metadata }: ManagedPipeline,
   time: string,
 ): boolean {
   const { generation, creationTimestamp, managedFields = [] } = metadata;

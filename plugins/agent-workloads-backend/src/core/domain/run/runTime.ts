@@ -68,7 +68,7 @@ export function hasExceededTimeout(
 }
 
 function parseTimeOrDefault(
-  text: string | undefined,
+  text: string | null | undefined,
   fallback: number,
 ): number {
   const time = Date.parse(text ?? '');

@@ -181,9 +181,9 @@ export function listStepsBefore(
 ): TracedStep[] {
   const before = walkUpstream(nodes, [nodeId]);
   const gate = steps.find(({ id }) => id === nodeId);
-  const isAround = ({ name, finishedAt = '' }: TracedStep) =>
+  const isAround = ({ name, finishedAt }: TracedStep) =>
     isStartGate(nodeId)
-      ? !(Date.parse(finishedAt) <= Date.parse(gate?.startedAt ?? ''))
+      ? !(Date.parse(finishedAt ?? '') <= Date.parse(gate?.startedAt ?? ''))
       : gate?.name.startsWith(`${name}(`);
   return steps.filter(step => before.has(step.id) && !isAround(step));
 }

@@ -77,7 +77,7 @@ function listWorkStartTimes(observed: ObservedWorkload): string[] {
     // A timer that has outlasted a stop started nothing under it, so only a stop in force ends its run.
     ...run
       .listTimedWaits()
-      .map(({ startedAt = now }) => (run.shutdown ? startedAt : now)),
+      .map(({ startedAt }) => (run.shutdown ? (startedAt ?? now) : now)),
     ...gates
       .filter(isNodeRunning)
       .flatMap(gate => getResolution(gate) ?? [])

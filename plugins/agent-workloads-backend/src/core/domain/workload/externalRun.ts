@@ -214,7 +214,7 @@ function wasRetriedAtOnce(
 /** True for a node that had ended when its run was retried. A retry resets the start of the run. */
 export function isFromBeforeRetry(
   node: ArgoNode,
-  run: { startedAt?: string },
+  run: { startedAt?: string | null },
 ): boolean {
   return (
     node.phase !== 'Running' &&
@@ -243,8 +243,8 @@ export function isFromEarlierAttempt(
   return isLater(startedAt, workflow.status?.startedAt);
 }
 
-function isLater(time = '', other = ''): boolean {
-  return Date.parse(time) > Date.parse(other);
+function isLater(time?: string | null, other?: string | null): boolean {
+  return Date.parse(time ?? '') > Date.parse(other ?? '');
 }
 
 /** Undefined if the nodes are unreadable. */

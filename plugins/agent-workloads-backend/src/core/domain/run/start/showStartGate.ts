@@ -104,7 +104,7 @@ export function prependStartGate(
     type,
     phase: phase === 'Running' ? 'Waiting' : phase,
     ...(message && { message }),
-    startedAt,
+    ...(startedAt && { startedAt }),
     ...(finishedAt && { finishedAt }),
     children: graph.flatMap(step => (followers.has(step.id) ? [] : step.id)),
     suspend,

@@ -55,7 +55,9 @@ function readState(
     };
   }
   const [finishedAt = status?.finishedAt ?? undefined] = Object.values(nodes)
-    .flatMap(({ startedAt = '' }) => (startedAt > since ? startedAt : []))
+    .flatMap(({ startedAt }) =>
+      startedAt && startedAt > since ? startedAt : [],
+    )
     .sort();
   return {
     phase: isTerminated && isUnstarted(workflow) ? 'Failed' : 'Succeeded',

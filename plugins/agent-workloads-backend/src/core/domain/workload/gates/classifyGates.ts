@@ -121,7 +121,7 @@ function readEarlierOutcome(
       return {
         state,
         reason: text.replace(state, `${state} in attempt ${attempt}`),
-        at: node.finishedAt,
+        at: node.finishedAt ?? undefined,
       };
   }
   return undefined;

@@ -48,7 +48,11 @@ export function inheritGate(
   const terms = record?.revision?.terms ?? record?.terms;
   return bypass
     ? { state: 'Bypassed', reason: bypass, at: run.startedAt, terms }
-    : { ...outcome, at: record?.resolvedAt ?? node.finishedAt, terms };
+    : {
+        ...outcome,
+        at: record?.resolvedAt ?? node.finishedAt ?? undefined,
+        terms,
+      };
 }
 
 function readOutcome(
