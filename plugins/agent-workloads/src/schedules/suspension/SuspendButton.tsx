@@ -1,15 +1,13 @@
 import type { CronWorkflowView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useApi } from '@backstage/core-plugin-api';
 import Button from '@material-ui/core/Button';
 import { useState } from 'react';
-import { agentWorkloadsApiRef } from '../../api';
 import { ConfirmDialog } from '../../shared/components/ConfirmDialog';
 import { Muted } from '../../shared/components/Muted';
 import { Notice } from '../../shared/components/Notice';
 import { RefText } from '../../shared/components/RefText';
-import { useInvalidate } from '../../shared/hooks/useServerQuery';
 import { useText } from '../../shared/hooks/useText';
 import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
+import { useSetSuspension } from './useSetSuspension';
 
 type Props = { cron: CronWorkflowView };
 type Action = 'suspend' | 'resume';
@@ -79,17 +77,14 @@ function SuspendDialog(props: Props & { action: Action; onClose(): void }) {
   const { name, managedBy, startingDeadlineSeconds } = cron;
   const t = useText();
   const timeFormat = useTimeFormat();
-  const api = useApi(agentWorkloadsApiRef);
-  const invalidate = useInvalidate('cron workflow', 'job', 'jobs');
+  const setSuspension = useSetSuspension(cron);
   const label = t(`schedule.action.${action}`);
   return (
     <ConfirmDialog
       title={t('control.title', { action: label, name })}
       action={label}
       onConfirm={async () => {
-        const suspend = action === 'suspend';
-        await api.setCronWorkflowSuspension(cron, { suspend });
-        invalidate();
+        await setSuspension(action === 'suspend');
         onClose();
       }}
       onClose={onClose}
