@@ -164,7 +164,7 @@ export const spec = {
           "Setup"
         ],
         "summary": "Check the backend's health",
-        "description": "A health check for monitoring, which needs no credentials. Returns 503 if a cluster or the policy engine is unavailable.",
+        "description": "A health check for monitoring, which needs no credentials. Returns 503 if a cluster or the policy engine is unavailable, or if this replica's check of jobs has failed for five minutes.",
         "security": [],
         "responses": {
           "200": {

@@ -4,14 +4,11 @@ import {
   isCronEnabled,
   readCronSchedules,
 } from '../domain/argo/cronWorkflow';
+import { readScheduledTime } from '../domain/argo/scheduledTime';
 import { findMissingTemplate } from '../domain/argo/templates/findMissingTemplate';
 import { findStartProblem } from '../domain/job/findStartProblem';
-import {
-  EMPTY_RECORD,
-  type JobHealth,
-  type JobRecord,
-  type JobTiming,
-} from '../domain/job/Job';
+import { type Job, type JobHealth, type JobTiming } from '../domain/job/Job';
+import { isStartedByArgo } from '../domain/job/subjects';
 import { findLatestMs } from '../domain/time';
 import { getExternalWorkloadName } from '../domain/workload/externalRun';
 import type { ClusterStore } from './ClusterStore';
@@ -21,9 +18,9 @@ export function findCronProblem(
   store: ClusterStore,
   cron: CronWorkflow,
   now: Date,
-  record: JobRecord = EMPTY_RECORD,
+  job: Pick<Job, 'record' | 'runs'>,
 ): Pick<JobHealth, 'message' | 'isFromArgo'> {
-  return findStartProblem(readCronTiming(store, cron), record, now);
+  return findStartProblem(readCronTiming(store, cron), job, now);
 }
 
 /** Argo's minimal CRDs accept any type in each field. */
@@ -49,9 +46,7 @@ export function readCronTiming(
       forbid: { blockingRun: findActiveRun(store, cron) },
     }),
     advice:
-      spec?.schedule && !spec.schedules
-        ? "Argo 4 ignores spec.schedule, so use spec.schedules. Otherwise, check Argo's controller"
-        : "Check it with argo cron lint, and check that Argo's controller runs and serves this namespace",
+      "Check it with argo cron lint, and check that Argo's controller runs and serves this namespace",
   };
 }
 
@@ -86,7 +81,7 @@ function findRefusal(
 
 function findActiveRun(
   { externalWorkflows }: ClusterStore,
-  { metadata: { namespace }, status }: CronWorkflow,
+  { metadata: { namespace, name }, status }: CronWorkflow,
 ): NonNullable<JobTiming['forbid']>['blockingRun'] {
   // While the watch fails, a run that has ended still looks active.
   if (externalWorkflows.getNamespaceProblem(namespace)) return undefined;
@@ -94,11 +89,17 @@ function findActiveRun(
   const [run] = active.flatMap(ref => {
     const workflow = externalWorkflows.get({ namespace, name: ref?.name });
     if (!workflow || workflow.metadata.uid !== ref.uid) return [];
-    const { finishedAt } = workflow.status ?? {};
-    const startedAt =
-      workflow.status?.startedAt ?? workflow.metadata.creationTimestamp;
-    const workload = getExternalWorkloadName(ref);
-    return finishedAt ? [] : { name: ref.name, workload, startedAt };
+    if (workflow.status?.finishedAt) return [];
+    const scheduledTime = readScheduledTime(workflow.metadata);
+    return {
+      name: ref.name,
+      workload: getExternalWorkloadName(ref),
+      startedAt:
+        workflow.status?.startedAt ?? workflow.metadata.creationTimestamp,
+      isExtra:
+        scheduledTime !== undefined &&
+        !isStartedByArgo(name, ref.name, scheduledTime),
+    };
   });
   return run;
 }

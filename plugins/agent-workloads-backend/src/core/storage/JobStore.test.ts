@@ -27,7 +27,7 @@ it.each(databases.eachSupportedId())(
         { id: run, outcome: 'failure', at: '2026-11-23T12:00:00Z' },
         NOW,
       );
-    const read = async () => (await store.getAll('c', [KEY]))[0]?.record;
+    const read = async () => (await store.getAll('c', [KEY], NOW))[0]?.record;
     await Promise.all(['a', 'b', 'c', 'a', 'b'].map(fail));
     const record = { ...EMPTY_RECORD, observed: { timing: '' } };
     await store.save('c', [{ ...KEY, uid: undefined, record }], NOW);
@@ -35,8 +35,25 @@ it.each(databases.eachSupportedId())(
       results: { failureCount: 3 },
       observed: { timing: '' },
     });
-    expect(await store.listFailing('c')).toEqual([]);
-    expect(await store.list('c')).toHaveLength(1);
+    const job = { ...KEY, clusterUid: 'c' };
+    const at = '2026-11-23T12:00:00Z';
+    for (const [subject, state, attempt] of [
+      ['retried', 'Succeeded', 2],
+      ['retried', 'Failed', 1],
+      ['retried', 'Missed', 0],
+      ['open', 'Failed', 1],
+      ['other', 'Failed', 1],
+    ] as const)
+      await store.subjects.record([
+        { job, attempt, result: { subject, state, at, run: subject } },
+      ]);
+    const dismissal = { values: ['other'], by: 'user:default/ada' };
+    expect(await store.dismiss('c', KEY, dismissal, NOW)).toBe(true);
+    expect((await read())?.missing).toEqual({ count: 1, latest: 'open' });
+    const { uid: _uid, ...key } = KEY;
+    expect(await store.listTroubled('c', NOW)).toEqual([key]);
+    expect(await store.listTemplates('c')).toEqual([key]);
+    expect(await store.list('c', NOW)).toHaveLength(1);
 
     await store.save(
       'c',

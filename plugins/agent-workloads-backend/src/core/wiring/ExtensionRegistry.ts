@@ -27,6 +27,7 @@ export class ExtensionRegistry {
   readonly defaultsSources: DefaultsSource[] = [];
   readonly replacementSources: ReplacementSource[] = [];
   readonly environmentSources: EnvironmentSource[] = [];
+  readonly healthChecks: Array<() => boolean> = [];
 
   /** The routes only get requests that match openapi.yaml. */
   addRoutes(add: AddRoutes): void {
@@ -73,6 +74,11 @@ export class ExtensionRegistry {
 
   addEnvironmentSource(source: EnvironmentSource): void {
     this.environmentSources.push(source);
+  }
+
+  /** `/health` fails while it returns false. */
+  addHealthCheck(isHealthy: () => boolean): void {
+    this.healthChecks.push(isHealthy);
   }
 
   addPipelineCheck(check: PipelineCheck): void {

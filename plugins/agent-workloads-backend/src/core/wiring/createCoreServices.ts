@@ -85,6 +85,7 @@ export function createCoreServices(
     authorSources,
     replacementSources,
     environmentSources,
+    healthChecks,
   }: {
     pipelineChecks: readonly PipelineCheck[];
     relatedWorkloadSources: readonly RelatedWorkloadSource[];
@@ -92,6 +93,7 @@ export function createCoreServices(
     authorSources: readonly AuthorSource[];
     replacementSources: readonly ReplacementSource[];
     environmentSources: readonly EnvironmentSource[];
+    healthChecks: ReadonlyArray<() => boolean>;
   },
   limits: StartLimits,
 ) {
@@ -120,6 +122,7 @@ export function createCoreServices(
     authorSources,
     replacementSources,
     environmentSources,
+    healthChecks,
     admit: createAdmit(base.stops, limits, {
       ...base,
       evaluate: (target, input) => evaluatePolicies(base, target, input),

@@ -13,6 +13,7 @@ import { computeDigest } from '../../core/domain/digest';
 import { isOwnTime } from '../../core/domain/job/ownTimes';
 import { toKubeTimestamp } from '../../core/domain/time';
 import { buildSubmittedWorkflow } from '../../core/domain/workload/repairs/buildNewWorkflow';
+import { listRecordedTimes } from '../jobs';
 import { readCronTiming } from '../../core/kube/findCronProblem';
 import { authorizeCronRun, toRepairTarget, type CronRequest } from '../retry';
 import { toBackfillView, type Backfill } from './Backfill';
@@ -100,6 +101,11 @@ async function assertOwnTimes(
   timesMs: readonly number[],
 ): Promise<void> {
   const timing = readCronTiming(store, cron);
+  const key = { ...cron.metadata, kind: 'CronWorkflow' } as const;
+  // Its schedule may have been changed since.
+  const recorded = (await listRecordedTimes(services, store, key)).map(
+    Date.parse,
+  );
   for (const [index, ms] of timesMs.entries()) {
     // The schema accepts a leap second.
     if (Number.isNaN(ms))
@@ -109,7 +115,7 @@ async function assertOwnTimes(
       throw new InputError(`${time} is listed twice. List each time once`);
     if (ms > services.clock.now().getTime())
       throw new InputError(`${time} is in the future. Choose past times`);
-    if (ms % 1000 !== 0 || !isOwnTime(timing, ms))
+    if (!isOwnTime(timing, ms) && !recorded.includes(ms))
       throw new InputError(
         `${time} isn't a time of the CronWorkflow's schedule. Choose from the job's times`,
       );

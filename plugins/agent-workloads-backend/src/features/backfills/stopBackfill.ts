@@ -3,7 +3,7 @@ import { NotAllowedError, NotFoundError } from '@backstage/errors';
 import type { CallContext } from '../../core/api/callers/CallerResolver';
 import { includesRef } from '../../core/api/permissions/refs';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
-import { isOperator, readCronWorkflow } from '../retry';
+import { findOperatorRefusal, readCronWorkflow } from '../retry';
 import { finishIfDone, type Backfill } from './Backfill';
 import type { BackfillServices } from './services';
 
@@ -48,6 +48,7 @@ export async function mayStopBackfill(
   const person = await context.callers.resolvePerson(context.credentials);
   if (!person) return false;
   return (
-    includesRef([startedBy], person.userEntityRef) || isOperator(context, ref)
+    includesRef([startedBy], person.userEntityRef) ||
+    !(await findOperatorRefusal(context, ref))
   );
 }

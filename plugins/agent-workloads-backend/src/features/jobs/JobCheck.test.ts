@@ -391,7 +391,7 @@ it('makes no call to Kubernetes and one statement in an idle minute, with 2,000 
     .filter(name => /^(read|list|create|replace|patch|delete)/.test(name))
     .map(name => jest.spyOn(api.store, name as 'readWorkflow'));
   await pass();
-  expect(statements).toEqual([expect.stringMatching(/^select .* from `jobs`/)]);
+  expect(statements).toEqual([expect.stringMatching(/ select .* from `jobs`/)]);
   expect(calls.length).toBeGreaterThan(5);
   expect(calls.flatMap(spy => spy.mock.calls)).toEqual([]);
 });

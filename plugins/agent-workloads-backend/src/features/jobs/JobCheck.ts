@@ -1,8 +1,15 @@
-import { observeTiming } from '../../core/domain/job/findStartProblem';
+import { stringifyError } from '@backstage/errors';
+import { formatJobKey, type JobHealth } from '../../core/domain/job/Job';
+import { observe } from '../../core/domain/job/observe';
+import type { SubjectResult } from '../../core/domain/job/subjects';
 import { DAY_MS } from '../../core/domain/time';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { listConnections } from '../../core/kube/namespaces/listNamespaces';
 import { raceWithSignal } from '../../core/runtime/raceWithSignal';
+import type { JobPlace } from '../../core/storage/JobSubjectStore';
+import { MAX_NOTIFICATION_RECIPIENTS } from '../notifications';
+import type { JobCheckStatus } from './JobCheckStatus';
+import { listRunningTimes, toJobPlace } from './jobTimes';
 import type { JobServices } from './services';
 import type { LiveJob } from './LiveJob';
 import { loadJobsToCheck } from './loadJobsToCheck';
@@ -19,6 +26,7 @@ import { planNotices, type Notice } from './notices/planNotices';
 export const JOB_RETENTION_MS = 100 * DAY_MS;
 
 type Checked = LiveJob & CheckedJob;
+type MissedTime = { job: JobPlace; result: SubjectResult };
 
 /**
  * Compares the state of each job in a cluster with what its owner has heard. Nothing changes in the cluster when Argo skips
@@ -27,9 +35,16 @@ type Checked = LiveJob & CheckedJob;
 export class JobCheck {
   readonly #services: JobServices;
   readonly #store: ClusterStore;
+  readonly #status?: Pick<JobCheckStatus, 'setStates'>;
   #firstSeen: FirstSeen = new Map();
+  #unreadable = new Set<string>();
 
-  constructor(services: JobServices, store: ClusterStore) {
+  constructor(
+    services: JobServices,
+    store: ClusterStore,
+    status?: Pick<JobCheckStatus, 'setStates'>,
+  ) {
+    this.#status = status;
     this.#services = services;
     this.#store = store;
   }
@@ -40,11 +55,15 @@ export class JobCheck {
     const hasJobs =
       store.schedules.cache.list().length > 0 ||
       listConnections(store).some(({ showAllRuns }) => showAllRuns);
-    if (!hasJobs) return;
-    const all = await loadJobsToCheck(this.#services, store);
+    const all = hasJobs ? await loadJobsToCheck(this.#services, store) : [];
     const now = this.#services.clock.now();
-    const { checked, firstSeen } = checkJobs(all, this.#firstSeen, now);
+    const { assessed, checked, firstSeen } = checkJobs(
+      all,
+      this.#firstSeen,
+      now,
+    );
     this.#firstSeen = firstSeen;
+    this.#report(assessed);
     const jobs = await this.#saveObservations(checked, now);
     const errors: unknown[] = [];
     for (const owned of Map.groupBy(jobs, job => job.recipient).values())
@@ -55,18 +74,39 @@ export class JobCheck {
     if (errors.length > 0) throw errors[0];
   }
 
+  /** Updates the gauge, and logs once why a job can't be read. */
+  #report(jobs: ReadonlyArray<LiveJob & { health: JobHealth }>): void {
+    this.#status?.setStates(
+      jobs
+        .filter(({ isGone }) => !isGone)
+        .map(({ namespace, health }) => ({ namespace, state: health.state })),
+    );
+    const unreadable = jobs.filter(({ health }) => health.error);
+    for (const job of unreadable)
+      if (!this.#unreadable.has(formatJobKey(job)))
+        this.#services.logger.warn(
+          `Failed to check the job ${formatJobKey(job)}: ${stringifyError(
+            job.health.error,
+          )}`,
+          { cluster: this.#store.name },
+        );
+    this.#unreadable = new Set(unreadable.map(formatJobKey));
+  }
+
   /** Stores all that needs no notification at once. Returns the jobs with their new records. */
   async #saveObservations(
     jobs: readonly Checked[],
     now: Date,
   ): Promise<Checked[]> {
     const changed: Checked[] = [];
+    const missed: MissedTime[] = [];
     const all = jobs.map(job => {
       const { timing, record, stored } = job;
-      const observed =
+      const { observed, due } =
         timing && !timing.uncheckedReason
-          ? observeTiming(timing, record, now)
-          : record.observed;
+          ? observe(timing, record, now)
+          : { observed: record.observed, due: [] };
+      missed.push(...listMissed(job, due));
       const notified = findSilentChange(job) ?? record.notified;
       // A scheduled job keeps its record, however rarely it runs.
       const ageMs = now.getTime() - Date.parse(stored?.updatedAt ?? '');
@@ -81,6 +121,7 @@ export class JobCheck {
       changed.push(next);
       return next;
     });
+    await this.#services.jobs.subjects.record(missed);
     await this.#services.jobs.save(this.#store.clusterUid, changed, now);
     return all;
   }
@@ -90,9 +131,10 @@ export class JobCheck {
     const { notifications, jobs: table, clock } = this.#services;
     const { news, jobs, isSilent } = notice;
     const payload = buildJobNotification(this.#store, notice);
-    const to = [...new Set(jobs.map(({ recipient }) => recipient))];
-    if (!isSilent)
+    if (!isSilent) {
+      const to = await this.#listRecipients(jobs[0]?.recipient ?? '');
       await raceWithSignal(notifications.send({ to, ...payload }), signal);
+    }
     const now = clock.now();
     const group =
       news === 'problem' && jobs.length > 1 ? payload.scope : undefined;
@@ -102,4 +144,25 @@ export class JobCheck {
     }));
     await table.save(this.#store.clusterUid, told, now);
   }
+
+  /** Backstage's Slack module posts to a group's channel, and otherwise only to the users that a notification names. */
+  async #listRecipients(owner: string): Promise<string[]> {
+    const { members } = this.#services;
+    if (!owner.startsWith('group:') || (await members.hasSlackChannel(owner)))
+      return [owner];
+    const users = (await members.expandToUsers([owner])).get(owner) ?? [];
+    return [owner, ...users].slice(0, MAX_NOTIFICATION_RECIPIENTS);
+  }
+}
+
+/** A time that already has a result keeps it. */
+function listMissed(job: LiveJob, due: readonly string[]): MissedTime[] {
+  if (due.length === 0) return [];
+  const running = listRunningTimes(job);
+  return due
+    .filter(time => !running.has(time))
+    .map(time => ({
+      job: toJobPlace(job.store, job),
+      result: { subject: time, state: 'Missed', at: time },
+    }));
 }

@@ -6,7 +6,7 @@ import {
 import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
 import { paginateRows } from '../../core/api/read/paginateRows';
 import type { CronWorkflow } from '../../core/domain/argo/cronWorkflow';
-import { assessJob } from '../../core/domain/job/assessJob';
+import { assessJob, countMissing } from '../../core/domain/job/assessJob';
 import {
   formatJobKey,
   isProblem,
@@ -24,7 +24,7 @@ import {
   toLiveSchedule,
   type LiveSchedule,
 } from '../schedules';
-import { listSlowJobs, toJobSources } from './JobSources';
+import { listActiveTemplates, listSlowJobs, toJobSources } from './JobSources';
 import {
   getCronPipelineName,
   toConnectedJob,
@@ -33,7 +33,7 @@ import {
 } from './LiveJob';
 import { QuietCrons } from './QuietCrons';
 
-/** What filtering and sorting need of a CronWorkflow or schedule. */
+/** What filtering and sorting need of a job. */
 interface Row extends JobKey {
   store: ClusterStore;
   resource: WorkloadResource;
@@ -51,7 +51,7 @@ interface Page {
   problems: JobState[];
 }
 
-/** Pages the scheduled jobs, with the problems first. Besides a page's jobs, it assesses only those that may have one. */
+/** Pages the jobs, with the problems first. Besides a page's jobs, it assesses only those that may have one. */
 export class JobPager {
   readonly #services: JobServices;
   readonly #quiet: ReadonlyMap<ClusterStore, QuietCrons>;
@@ -69,9 +69,17 @@ export class JobPager {
   ): Promise<Page> {
     const { cluster, namespace, pipeline, kind } = query;
     const words = toSearchWords(query.q);
-    const rows = [...this.#quiet.keys()]
-      .filter(({ name }) => (cluster ?? name) === name)
+    const stores = [...this.#quiet.keys()].filter(
+      ({ name }) => (cluster ?? name) === name,
+    );
+    const templates = query.includeTemplates
+      ? await Promise.all(
+          stores.map(store => this.#listTemplateRows(store, namespace)),
+        )
+      : [];
+    const rows = stores
       .flatMap(store => this.#listRows(store, namespace))
+      .concat(templates.flat())
       .filter(
         row =>
           (kind ?? row.kind) === row.kind &&
@@ -92,7 +100,7 @@ export class JobPager {
     const { items, ...page } = paginateRows(
       rows.map(row => ({
         row,
-        key: `${toRank(states.get(row))}${row.name}`,
+        key: `${toRank(states.get(row), assessed.get(row))}${row.name}`,
         id: `${toResourceRef(row.resource)}/${row.kind}`,
       })),
       { ...query, sort: 'name' },
@@ -110,11 +118,7 @@ export class JobPager {
   }
 
   #listRows(store: ClusterStore, only: string | undefined): Row[] {
-    const owners = new Map(
-      listConnections(store).flatMap(({ namespace, owner, showAllRuns }) =>
-        showAllRuns ? [[namespace, owner]] : [],
-      ),
-    );
+    const owners = listOwners(store);
     const rows = store.schedules.cache.list(only).map((each): Row => {
       const schedule = toLiveSchedule(this.#services.sealer, store, each);
       const { namespace, name } = schedule.resource;
@@ -146,18 +150,41 @@ export class JobPager {
     return rows;
   }
 
-  /** Leaves out the CronWorkflows that start their runs, and have neither a failure nor a slow run. */
+  async #listTemplateRows(
+    store: ClusterStore,
+    only: string | undefined,
+  ): Promise<Row[]> {
+    const owners = listOwners(store);
+    if (owners.size === 0) return [];
+    const keys = [
+      ...(await this.#services.jobs.listTemplates(store.clusterUid)),
+      ...listActiveTemplates(this.#services, store),
+    ];
+    const unique = new Map(keys.map(key => [formatJobKey(key), key]));
+    return [...unique.values()].flatMap(({ namespace, kind, name }) => {
+      const owner = owners.get(namespace);
+      if (!owner || (only ?? namespace) !== namespace) return [];
+      const resource = { cluster: store.name, namespace, name, owner };
+      return { store, namespace, kind, name, resource, pipeline: name };
+    });
+  }
+
+  /** Leaves out the CronWorkflows that start their runs and the templates, unless they have a failure, a missing time or a slow run. */
   async #findSuspects(all: readonly Row[], now: Date): Promise<Row[]> {
     const suspects: Row[][] = [];
     for (const [store, rows] of Map.groupBy(all, row => row.store)) {
-      const failing = await this.#services.jobs.listFailing(store.clusterUid);
+      const failing = await this.#services.jobs.listTroubled(
+        store.clusterUid,
+        now,
+      );
       const slow = listSlowJobs(this.#services, store);
       const keys = new Set([...failing, ...slow].map(formatJobKey));
       const quiet = this.#quiet.get(store);
       suspects.push(
         rows.filter(
           row =>
-            !(row.cron && quiet?.includes(row.cron, now)) ||
+            row.schedule ||
+            (row.cron && !quiet?.includes(row.cron, now)) ||
             keys.has(formatJobKey(row)),
         ),
       );
@@ -167,22 +194,34 @@ export class JobPager {
 
   /** Leaves out a CronWorkflow that has just been deleted. */
   async #load(all: readonly Row[]): Promise<Map<Row, LiveJob>> {
-    const jobs = new Map<Row, LiveJob>();
+    const { jobs, clock } = this.#services;
+    const loaded = new Map<Row, LiveJob>();
     for (const [store, rows] of Map.groupBy(all, row => row.store)) {
-      const records = await this.#services.jobs.getAll(store.clusterUid, rows);
+      const records = await jobs.getAll(store.clusterUid, rows, clock.now());
       const sources = toJobSources(this.#services, store, records, rows);
       for (const row of rows) {
         const job = row.schedule
           ? toScheduleJob(sources, row.schedule)
           : toConnectedJob(sources, row);
-        if (job && (row.schedule || job.cron)) jobs.set(row, job);
+        if (job && (row.kind !== 'CronWorkflow' || job.cron))
+          loaded.set(row, job);
       }
     }
-    return jobs;
+    return loaded;
   }
 }
 
-function toRank(state: JobState | undefined): number {
+/** The owners of the namespaces that show all runs. */
+function listOwners(store: ClusterStore): Map<string, string> {
+  return new Map(
+    listConnections(store).flatMap(({ namespace, owner, showAllRuns }) =>
+      showAllRuns ? [[namespace, owner]] : [],
+    ),
+  );
+}
+
+function toRank(state: JobState | undefined, job: LiveJob | undefined): number {
   if (state && STARTS_NO_RUNS.includes(state)) return 0;
-  return isProblem(state) ? 1 : 2;
+  if (isProblem(state)) return 1;
+  return job && countMissing(job) > 0 ? 2 : 3;
 }

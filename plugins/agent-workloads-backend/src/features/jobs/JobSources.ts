@@ -8,7 +8,7 @@ import {
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { StoredJob } from '../../core/storage/JobStore';
 import type { JobServices } from './services';
-import { toActiveRun } from './toActiveRun';
+import { getWatchedWorkflow } from './toActiveRun';
 
 /** What is known about the jobs of one cluster, by their formatted keys. */
 export interface JobSources {
@@ -46,10 +46,21 @@ export function listSlowJobs(
   const oldSince = services.clock.now().getTime() - MIN_STUCK_MS;
   return listWorkloads(services, store)
     .filter(each => {
-      const run = toActiveRun(each);
-      return run && Date.parse(run.createdAt) <= oldSince;
+      const createdAt = getWatchedWorkflow(each)?.metadata.creationTimestamp;
+      return createdAt && Date.parse(createdAt) <= oldSince;
     })
     .map(getWorkloadJobKey);
+}
+
+/** The templates with an outside run that hasn't ended. One whose first run that is has no record yet. */
+export function listActiveTemplates(
+  services: JobServices,
+  store: ClusterStore,
+): JobKey[] {
+  return listWorkloads(services, store)
+    .filter(each => !each.kind.isLaunched && getWatchedWorkflow(each))
+    .map(getWorkloadJobKey)
+    .filter(({ kind }) => kind === 'Template');
 }
 
 function listWorkloads(

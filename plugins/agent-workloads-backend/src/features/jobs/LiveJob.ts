@@ -6,9 +6,11 @@ import {
   listCronSchedules,
   type CronWorkflow,
 } from '../../core/domain/argo/cronWorkflow';
+import { MALFORMED_JOB } from '../../core/domain/job/assessJob';
 import {
   EMPTY_RECORD,
   formatJobKey,
+  type Job,
   type JobKey,
 } from '../../core/domain/job/Job';
 import { showsRunsOf } from '../../core/domain/workload/externalRun';
@@ -38,6 +40,7 @@ export interface LiveJob extends OwnedJob {
   /** What permission rules see of its runs. */
   resource: WorkloadResource;
   cron?: CronWorkflow;
+  schedule?: LiveSchedule;
   /** Its workloads in the cluster, newest first. */
   workloads: readonly LiveWorkload[];
   view: Pick<
@@ -96,7 +99,8 @@ export function toScheduleJob(
     ...(store.resolve(namespace, kinds).problem && {
       unseenReason: UNREADABLE,
     }),
-    timing: readScheduleTiming(live),
+    ...tryToRead(() => ({ timing: readScheduleTiming(live) })),
+    schedule: live,
     resource,
     recipient: recipient?.toLowerCase(),
     view: {
@@ -128,9 +132,12 @@ export function toConnectedJob(
   // While only the watch of CronWorkflows fails, the backend still sees the runs.
   const isStale = isCron && store.resolve(namespace, ['cronWorkflows']).problem;
   const uncheckedReason = (isExcluded && EXCLUDED) || (isStale && UNREADABLE);
-  const timing = cron && readCronTiming(store, cron);
+  const { timing, ...unread } = tryToRead(() => ({
+    timing: cron && readCronTiming(store, cron),
+  }));
   return {
     ...readRuns(sources, key),
+    ...unread,
     ...(place.problem && { unseenReason: UNREADABLE }),
     ...(isExcluded
       ? { runs: [], record: EMPTY_RECORD }
@@ -157,7 +164,8 @@ export function toConnectedJob(
           : 'WorkflowTemplate',
       },
       schedules: cron ? listCronSchedules(cron) : [],
-      ...(cron?.spec?.timezone && { timeZone: String(cron.spec.timezone) }),
+      ...(typeof cron?.spec?.timezone === 'string' &&
+        cron.spec.timezone && { timeZone: cron.spec.timezone }),
       ...(isExcluded && { isExcluded }),
     },
   };
@@ -188,6 +196,18 @@ function readRuns(
     record:
       stored && isSameJob(stored.uid, { uid }) ? stored.record : EMPTY_RECORD,
     workloads: all,
-    runs: all.flatMap(live => toActiveRun(live) ?? []),
+    runs: [],
+    ...tryToRead(() => ({
+      runs: all.flatMap(live => toActiveRun(live) ?? []),
+    })),
   };
+}
+
+/** Argo's minimal CRDs accept any type in each field, and one job's objects must not keep the others from being checked. */
+function tryToRead(read: () => Partial<Job>): Partial<Job> {
+  try {
+    return read();
+  } catch (error) {
+    return { unseenReason: MALFORMED_JOB, error };
+  }
 }

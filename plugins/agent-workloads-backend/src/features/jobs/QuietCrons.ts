@@ -26,10 +26,17 @@ export class QuietCrons {
     if (!this.#store.resolve(namespace, ['templates']).isListed) return false;
     const known = this.#untilMs.get(namespace) ?? new WeakMap();
     this.#untilMs.set(namespace, known);
-    const untilMs =
-      known.get(cron) ??
-      findEarliestProblemMs(readCronTiming(this.#store, cron));
+    const untilMs = known.get(cron) ?? this.#findUntilMs(cron);
     known.set(cron, untilMs);
     return now.getTime() < untilMs;
+  }
+
+  #findUntilMs(cron: CronWorkflow): number {
+    try {
+      return findEarliestProblemMs(readCronTiming(this.#store, cron));
+    } catch {
+      // Its assessment then says that it can't be read.
+      return -Infinity;
+    }
   }
 }

@@ -1,4 +1,5 @@
 import type { JobRef } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Request } from 'express';
 import {
   getValidatedQuery,
   parseObjectRefParams,
@@ -6,22 +7,31 @@ import {
 import type { JobServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { createJobMonitor } from './createJobMonitor';
+import { JobCheckStatus } from './JobCheckStatus';
 import { JobPager } from './JobPager';
 import {
+  dismissJobFailures,
   getCronWorkflow,
   getJob,
   listCronWorkflows,
   listJobs,
+  listJobTimes,
 } from './queries';
+
+const JOB_PATH = '/jobs/:cluster/:namespace/:kind/:name';
 
 /** Shows whether CronWorkflows, schedules and templates work, and tells their owners if they don't. It writes nothing to a cluster. */
 export function initJobs(
   services: JobServices,
   extensions: ExtensionRegistry,
 ): void {
-  extensions.addClusterController(store => createJobMonitor(services, store));
+  extensions.addClusterController(store => {
+    const status = new JobCheckStatus(store.name, services.clock);
+    extensions.addHealthCheck(() => !status.isFailing());
+    return createJobMonitor(services, store, status);
+  });
   const pager = new JobPager(services);
-  extensions.addRoutes((router, { read }) => {
+  extensions.addRoutes((router, { read, mutate }) => {
     router.get(
       '/jobs',
       read((req, caller) =>
@@ -29,12 +39,32 @@ export function initJobs(
       ),
     );
     router.get(
-      '/jobs/:cluster/:namespace/:kind/:name',
-      read((req, caller) => {
-        const kind = req.params.kind as JobRef['kind'];
-        const ref = { ...parseObjectRefParams(req), kind };
-        return getJob({ ...services, ...caller }, ref);
-      }),
+      JOB_PATH,
+      read((req, caller) => getJob({ ...services, ...caller }, parseRef(req))),
+    );
+    router.get(
+      `${JOB_PATH}/times`,
+      read((req, caller) =>
+        listJobTimes(
+          { ...services, ...caller },
+          parseRef(req),
+          getValidatedQuery(req),
+        ),
+      ),
+    );
+    router.post(
+      `${JOB_PATH}/dismissals`,
+      mutate(req => ({
+        eventId: 'job-dismiss',
+        meta: req.body,
+        act: caller =>
+          dismissJobFailures(
+            { ...services, ...caller },
+            parseRef(req),
+            req.body,
+          ),
+        resultMeta: ({ changed }) => ({ changed }),
+      })),
     );
     router.get(
       '/cron-workflows',
@@ -53,4 +83,9 @@ export function initJobs(
       ),
     );
   });
+}
+
+function parseRef(req: Request): JobRef {
+  const kind = req.params.kind as JobRef['kind'];
+  return { ...parseObjectRefParams(req), kind };
 }

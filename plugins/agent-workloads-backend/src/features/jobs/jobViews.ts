@@ -10,8 +10,9 @@ import {
   type CronWorkflow,
 } from '../../core/domain/argo/cronWorkflow';
 import { listScheduledTimes } from '../../core/domain/argo/listScheduledTimes';
-import { assessJob } from '../../core/domain/job/assessJob';
+import { assessJob, countMissing } from '../../core/domain/job/assessJob';
 import type { JobHealth } from '../../core/domain/job/Job';
+import { getFrequency } from '../../core/domain/job/ownTimes';
 import { toKubeTimestamp } from '../../core/domain/time';
 import { computeStanding } from '../../core/domain/workload/standing';
 import { findCronProblem } from '../../core/kube/findCronProblem';
@@ -38,10 +39,15 @@ export async function toJobView(
   job: LiveJob,
 ): Promise<JobView> {
   const health = assessJob(job, context.clock.now());
+  const missingCount = countMissing(job);
+  const { schedules = [] } = job.timing ?? {};
   return {
     ...describeTiming(context, job),
     kind: job.kind,
     state: health.state,
+    ...(missingCount > 0 && { missingCount }),
+    ...(schedules.length > 0 &&
+      getFrequency(schedules) === 'Daily' && { isDaily: true }),
     ...((await mayReadRun(context, job, health.run))
       ? { message: await showMessage(context, job, health), run: health.run }
       : {
@@ -52,8 +58,8 @@ export async function toJobView(
 }
 
 /** A run keeps its owner when its job gets another one. */
-async function mayReadRun(
-  { readable, history }: ViewContext,
+export async function mayReadRun(
+  { readable, history }: Pick<ViewContext, 'readable' | 'history'>,
   { resource, workloads }: LiveJob,
   name: string | undefined,
 ): Promise<boolean> {
@@ -70,11 +76,15 @@ export async function toCronView(
   context: ViewContext,
   job: LiveCron,
 ): Promise<CronWorkflowView> {
-  const { store, cron, record, timing } = job;
+  const { store, cron, timing } = job;
   const { concurrencyPolicy: policy } = cron.spec ?? {};
-  const problem = timing?.uncheckedReason
-    ? timing.refusal
-    : findCronProblem(store, cron, context.clock.now(), record);
+  const now = context.clock.now();
+  const { error, message = '' } = assessJob(job, now);
+  const findProblem = () =>
+    timing?.uncheckedReason
+      ? timing.refusal
+      : findCronProblem(store, cron, now, job);
+  const problem = error ? { message } : findProblem();
   const { owner = '', ...view } = describeTiming(context, job);
   return {
     ...view,
@@ -130,9 +140,10 @@ function countActive(cron: CronWorkflow | undefined): number {
 
 function listNextRuns(
   { clock, nextRunCount: count }: ViewContext,
-  { cron, timing }: LiveJob,
+  { cron, timing, error }: LiveJob,
 ): Date[] | undefined {
   const after = clock.now();
+  if (error) return undefined;
   if (timing?.pausedState) return [];
   if (cron) return getCronTimes(cron, after, count);
   return (

@@ -10,12 +10,14 @@ export async function loadJobsToCheck(
   store: ClusterStore,
 ): Promise<LiveJob[]> {
   const { jobs: table } = services;
+  const now = services.clock.now();
   const slow = listSlowJobs(services, store);
   const records = [
-    ...(await table.list(store.clusterUid)),
+    ...(await table.list(store.clusterUid, now)),
     ...(await table.getAll(
       store.clusterUid,
       slow.filter(({ kind }) => kind === 'Template'),
+      now,
     )),
   ];
   const sources = toJobSources(services, store, records);

@@ -20,24 +20,29 @@ describe('overdue', () => {
     ['two times and 15 minutes', TEN_MINUTES, 35],
     ['two intervals', { schedules: ['@every 1h'] }, 2 * HOUR + 15],
     [
-      'two times in its zone',
+      'one time and 15 minutes if they are hours apart',
       { schedules: ['0 13 * * *'], timezone: 'Europe/Berlin' },
-      2 * DAY + 15,
+      DAY + 15,
     ],
     [
       '14 more hours without a zone',
       { schedules: ['0 12 * * *'] },
-      2 * DAY + 14 * HOUR + 15,
+      DAY + 14 * HOUR + 15,
     ],
     [
       'no more hours around the clock',
       { schedules: ['0 */6 * * *'] },
-      12 * HOUR + 15,
+      6 * HOUR + 15,
     ],
     [
-      'one weekly time and a day',
+      "two times if Argo's zone isn't UTC",
+      { schedules: ['0 7 * * *'] },
+      2 * DAY + 9 * HOUR + 15,
+    ],
+    [
+      'one weekly time',
       { schedules: ['CRON_TZ=UTC 0 12 * * tue'] },
-      8 * DAY,
+      7 * DAY + 15,
     ],
   ])('takes %s', async (_, spec, minutes) => {
     const { putCron, pass, now, getJob, listSent } = await setUpJobs();
@@ -47,8 +52,8 @@ describe('overdue', () => {
     await pass(1, 1);
     const { state, message } = await getJob();
     expect(state).toBe('Overdue');
-    expect(message).toContain(
-      'It has started no run since 2026-11-24 12:00 UTC',
+    expect(message).toMatch(
+      /^It has started no run (since 2026-11-24 12:00|for [-\d]+ 1[28]:00) UTC/,
     );
     expect(listSent()).toEqual([`Overdue: backup in demo. ${message}.`]);
   });
@@ -279,11 +284,10 @@ describe('failures', () => {
         /^Failing: backup in demo. 3 more runs failed since the last notification/,
       ),
     ]);
-    expect(send.mock.calls.map(([{ payload }]) => payload.link)).toEqual(
-      Array(2).fill(
-        '/agent-workloads/cron-workflows/embedded/demo/backup?runs=failed',
-      ),
-    );
+    expect(send.mock.calls.map(([{ payload }]) => payload.link)).toEqual([
+      expect.stringMatching(/^\/agent-workloads\/embedded\/demo\/a-\w+$/),
+      '/agent-workloads/cron-workflows/embedded/demo/backup?runs=failed',
+    ]);
   });
 
   it("doesn't let a later event replace the notification of earlier ones", async () => {
@@ -295,7 +299,9 @@ describe('failures', () => {
       'Failed',
       'Succeeded',
     ].entries()) {
-      putRun(`tenant-${index}`, { phase, isEvent: true });
+      const parameters = [{ name: 'tenant', value: `${index}` }];
+      const spec = { arguments: { parameters } };
+      putRun(`tenant-${index}`, { phase, spec, isEvent: true });
       await pass();
     }
     await pass(HOUR);
@@ -404,7 +410,13 @@ describe('failures', () => {
     );
     await pass(1, 1);
     expect(send.mock.calls).toMatchObject([
-      [{ recipients: { entityRef: ['group:default/market-research'] } }],
+      [
+        {
+          recipients: {
+            entityRef: ['group:default/market-research', 'user:default/ada'],
+          },
+        },
+      ],
     ]);
   });
 

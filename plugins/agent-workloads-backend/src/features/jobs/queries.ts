@@ -2,10 +2,14 @@ import {
   agentWorkloadReadPermission,
   type CronWorkflowPage,
   type CronWorkflowView,
+  type JobDismissal,
   type JobPage,
   type JobRef,
+  type JobTimeList,
   type JobView,
   type ListJobsQuery,
+  type ListJobTimesQuery,
+  type RequestResult,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { NotFoundError, ServiceUnavailableError } from '@backstage/errors';
 import { CONTENT_PERMISSIONS } from '../../core/api/masking/disclosure';
@@ -14,23 +18,36 @@ import {
   type WorkloadRef,
 } from '../../core/api/permissions/resource';
 import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
+import { MALFORMED_JOB } from '../../core/domain/job/assessJob';
 import { STARTS_NO_RUNS } from '../../core/domain/job/Job';
 import { INSTANCE_ID_LABEL } from '../../core/domain/workload/launch/buildWorkflow';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
 import type { CallContext } from '../../core/api/callers/CallerResolver';
 import type { JobServices } from './services';
 import { findSuspendRefusal, showSuspension } from '../cronSuspension';
-import { findRunNowRefusals, isOperator } from '../retry';
+import { findOperatorRefusal, findRunNowRefusals } from '../retry';
 import { findScheduleGaps, readSchedule } from '../schedules';
 import { getValueAccess, showCronParameters } from './cronValues';
+import {
+  dismiss,
+  findDismissalRefusal,
+  listUnrepairedRuns,
+} from './dismissals';
 import { findCronGaps, type CronViewer } from './findCronGaps';
-import { toCronView, toJobView, type ViewContext } from './jobViews';
+import { listTimes } from './jobTimes';
+import {
+  mayReadRun,
+  toCronView,
+  toJobView,
+  type ViewContext,
+} from './jobViews';
 import type { JobPager } from './JobPager';
 import { toJobSources } from './JobSources';
 import {
   isLiveCron,
   toConnectedJob,
   toScheduleJob,
+  type LiveCron,
   type LiveJob,
 } from './LiveJob';
 import { loadLastRuns } from './loadLastRuns';
@@ -62,21 +79,28 @@ export async function listJobs(
         gap => gap.cluster === cluster && gap.namespace === namespace,
       ),
   );
-  const answers = new Map<string, Promise<boolean>>();
-  const mayRepair = (ref: WorkloadRef) => {
+  const answers = new Map<string, Promise<Error | undefined>>();
+  const findDenial = (ref: WorkloadRef) => {
     const key = `${ref.cluster}/${ref.namespace}`;
-    const answer = answers.get(key) ?? isOperator(context, ref);
+    const answer = answers.get(key) ?? findOperatorRefusal(context, ref);
     answers.set(key, answer);
     return answer;
   };
   return {
     ...page,
     items: await Promise.all(
-      items.map(async job => ({
-        ...(await toJobView(views, job)),
-        ...(isLiveCron(job) &&
-          (await mayRepair(job.resource)) && { isOperator: true }),
-      })),
+      items.map(async job => {
+        const view = await toJobView(views, job);
+        if (!isLiveCron(job)) return view;
+        const denial = await findDenial(job.resource);
+        return denial
+          ? { ...view, refusals: { run: denial.message } }
+          : {
+              ...view,
+              isOperator: true,
+              refusals: await findRunRefusals(context, job),
+            };
+      }),
     ),
     problemCount: problems.length,
     ...(incomplete.length > 0 && { incomplete }),
@@ -110,9 +134,44 @@ export async function getJob(
   ref: JobRef,
 ): Promise<JobView> {
   const viewer = await resolveViewer(context);
-  const job = await findJob(viewer, ref);
-  if (!job) throw createMissingError(viewer, ref);
-  return toJobView(await prepareViews(viewer, [job], NEXT_RUNS_COUNT), job);
+  const job = await requireJob(viewer, ref);
+  const [views, denial, unrepaired] = await Promise.all([
+    prepareViews(viewer, [job], NEXT_RUNS_COUNT),
+    findDismissalRefusal(context, job, { fresh: false }),
+    job.kind === 'Template' ? listUnrepairedRuns(context, job) : [],
+  ]);
+  const mayRead = await Promise.all(
+    unrepaired.map(({ name }) => mayReadRun(viewer, job, name)),
+  );
+  return {
+    ...(await toJobView(views, job)),
+    ...(unrepaired.length > 0 && {
+      unrepairedRuns: unrepaired.filter((_, at) => mayRead[at]),
+    }),
+    refusals: {
+      ...(job.kind !== 'Template' && { run: denial?.message }),
+      ...(isLiveCron(job) && (await findRunRefusals(context, job))),
+      dismiss: denial?.message,
+    },
+  };
+}
+
+export async function listJobTimes(
+  context: CallContext<JobServices>,
+  ref: JobRef,
+  query: ListJobTimesQuery,
+): Promise<JobTimeList> {
+  const viewer = await resolveViewer(context);
+  return listTimes(context, await requireJob(viewer, ref), query);
+}
+
+export async function dismissJobFailures(
+  context: CallContext<JobServices>,
+  ref: JobRef,
+  body: JobDismissal,
+): Promise<RequestResult> {
+  const viewer = await resolveViewer(context);
+  return dismiss(context, await requireJob(viewer, ref), body);
 }
 
 export async function getCronWorkflow(
@@ -127,7 +186,7 @@ export async function getCronWorkflow(
     prepareViews(viewer, [job], NEXT_RUNS_COUNT),
     getValueAccess(context, viewer.values, job),
   ]);
-  const refusals = await findRunNowRefusals(context, ref, job.cron);
+  const refusals = await findRunRefusals(context, job);
   return {
     ...(await toCronView(views, job)),
     ...showCronParameters(job, access),
@@ -155,6 +214,21 @@ async function resolveViewer(
   return { ...context, readable, values, visible };
 }
 
+async function findRunRefusals(
+  context: CallContext<JobServices>,
+  { resource, cron, error }: LiveCron,
+): Promise<CronWorkflowView['refusals']> {
+  return error
+    ? { run: MALFORMED_JOB }
+    : findRunNowRefusals(context, resource, cron);
+}
+
+async function requireJob(viewer: Viewer, ref: JobRef): Promise<LiveJob> {
+  const job = await findJob(viewer, ref);
+  if (!job) throw createMissingError(viewer, ref);
+  return job;
+}
+
 async function findJob(
   viewer: Viewer,
   ref: JobRef,
@@ -164,7 +238,7 @@ async function findJob(
     toJobSources(
       viewer,
       store,
-      await viewer.jobs.getAll(store.clusterUid, [ref]),
+      await viewer.jobs.getAll(store.clusterUid, [ref], viewer.clock.now()),
       [ref],
     );
   if (ref.kind === 'Schedule') {

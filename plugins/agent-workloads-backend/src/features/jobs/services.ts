@@ -11,6 +11,7 @@ export type JobServices = Pick<
   | 'jobs'
   | 'liveWorkloads'
   | 'logger'
+  | 'members'
   | 'namespacePermissions'
   | 'notifications'
   | 'sealer'

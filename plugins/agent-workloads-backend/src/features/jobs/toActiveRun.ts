@@ -8,16 +8,21 @@ import { describeCauseKind } from '../../core/domain/workload/stepCause';
 
 type Progress = ReturnType<ActiveRun['readProgress']>;
 
-/** Undefined unless it can count as stuck. Whoever launches a template can give it values that take far longer. */
-export function toActiveRun(live: LiveWorkload): ActiveRun | undefined {
+/** Undefined unless the run can count as stuck. Whoever launches a template can give it values that take far longer. */
+export function getWatchedWorkflow(live: LiveWorkload): Workflow | undefined {
   const { workflow, resource, schedule } = live;
-  if (!workflow || workflow.status?.finishedAt || live.status.finishedAt)
-    return undefined;
-  if (resource.requester && !schedule) return undefined;
+  if (workflow?.status?.finishedAt || live.status.finishedAt) return undefined;
+  return resource.requester && !schedule ? undefined : workflow;
+}
+
+export function toActiveRun(live: LiveWorkload): ActiveRun | undefined {
+  const workflow = getWatchedWorkflow(live);
+  if (!workflow) return undefined;
   return {
-    name: resource.name,
+    name: live.resource.name,
     createdAt: workflow.metadata.creationTimestamp,
     startedAt: workflow.status?.startedAt ?? undefined,
+    scheduledTime: live.scheduledTime,
     deadline: getRunDeadline(workflow),
     readProgress() {
       const reading = readNodes(workflow.status);

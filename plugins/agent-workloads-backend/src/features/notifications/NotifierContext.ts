@@ -18,7 +18,7 @@ export interface NotifierOptions {
     NotificationStore,
     'listForWorkload' | 'has' | 'put' | 'listOpenWorkloads' | 'close' | 'prune'
   >;
-  jobs: Pick<JobStore, 'recordRunEnd'>;
+  jobs: Pick<JobStore, 'recordRunEnd' | 'subjects'>;
   history: Pick<History, 'get' | 'list' | 'listAttempts'>;
   sealer: Sealer;
   clock: Clock;

@@ -170,6 +170,8 @@ function shouldNotifyRequester(
   const shown = getDisplayState(run);
   if (shown === 'Stopped') {
     const by = status.stopRequest?.by;
+    // Its job is reported as failing if that keeps happening.
+    if (by === `the schedule ${run.schedule}`) return false;
     // A deletion does not record who did it, and it is often the requester.
     return by ? by !== requester : approved !== undefined;
   }

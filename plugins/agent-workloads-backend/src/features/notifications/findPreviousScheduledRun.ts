@@ -6,7 +6,7 @@ import type { ScheduleHistory } from './buildResultNotification';
 /** Undefined unless a schedule launched the run. Later attempts are started by a person, who waits for the result. */
 export async function findPreviousScheduledRun(
   run: AttemptRecord,
-  history: Pick<History, 'list'>,
+  history: Pick<History, 'list' | 'get'>,
 ): Promise<ScheduleHistory | undefined> {
   const { cluster, namespace, name, attempt, createdAt } = run;
   const schedule = name.slice(0, name.lastIndexOf('-'));
@@ -27,5 +27,15 @@ export async function findPreviousScheduledRun(
     limit: 1,
     maxTotal: 1,
   });
-  return { before: items[0] };
+  const [before] = items;
+  // A retry that ended after this run must not turn its failure into news.
+  const wasRepeatedLater =
+    before &&
+    before.attempt > 1 &&
+    run.finishedAt &&
+    (before.finishedAt ?? '') > run.finishedAt;
+  if (!wasRepeatedLater) return { before };
+  const { clusterUid, workloadUid } = before;
+  const first = await history.get({ clusterUid, workloadUid, attempt: 1 });
+  return { before: first ?? before };
 }

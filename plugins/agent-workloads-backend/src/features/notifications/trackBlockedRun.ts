@@ -9,7 +9,7 @@ import type { NotifierContext } from './NotifierContext';
 import { workloadExists } from './readAttempt';
 import { recordSent } from './sendNotification';
 import { toPublicText } from './toPublicText';
-import { recordForJob } from './trackRunEnd';
+import { recordForJob } from './recordForJob';
 
 /** Long enough for an autoscaler to add a node. */
 const BLOCKED_MINUTES = 15;
@@ -55,7 +55,6 @@ export async function trackBlockedRun(
   if (now.getTime() < dueAt) return [dueAt];
   await recordForJob(context, run, {
     outcome: 'failure',
-    run: run.name,
     // With the current time, a run that stays blocked would undo each recovery.
     at: toKubeTimestamp(new Date(dueAt)),
     isBlocked: true,

@@ -1,20 +1,14 @@
 import type { CronWorkflow } from '../../core/domain/argo/cronWorkflow';
-import { getJobKey } from '../../core/domain/job/Job';
+import { describeFailedSteps } from '../../core/domain/job/describeFailedSteps';
 import type { RunOutcome } from '../../core/domain/job/jobResults';
 import { computeWorkMs } from '../../core/domain/run/runTime';
 import { computeStanding } from '../../core/domain/workload/standing';
 import { describeCauseKind } from '../../core/domain/workload/stepCause';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import { findJobOrigin } from '../../core/kube/findJobOrigin';
 import { getConnection } from '../../core/kube/namespaces/getConnection';
 import type { AttemptRecord } from '../../core/storage/history/records';
-import type { NotifierOptions } from './NotifierContext';
+import { recordForJob, type TrackingContext } from './recordForJob';
 import { toPublicText } from './toPublicText';
-
-interface TrackingContext {
-  store: ClusterStore;
-  options: Pick<NotifierOptions, 'jobs' | 'history' | 'clock'>;
-}
 
 /** Adds the end of a run to the record of its job. `reportedTo` gets a notification about the run itself. */
 export async function trackRunEnd(
@@ -26,7 +20,12 @@ export async function trackRunEnd(
   const connection = getConnection(context.store, namespace);
   if (!run.ended || !at || !(connection?.showAllRuns || run.schedule)) return;
   const { state } = computeStanding({ ...run.status, phase: run.phase });
-  const reason = await findFailureReason(context, run);
+  const steps =
+    state === 'Completed' ? describeFailedSteps(run.nodes) : undefined;
+  // Whoever launches a template hears of its failure.
+  const reason =
+    (!run.requester || run.schedule) &&
+    (steps?.isFailure ? steps.text : await findFailureReason(context, run));
   let outcome: RunOutcome = { outcome: 'other', at };
   if (reason)
     outcome = {
@@ -34,49 +33,31 @@ export async function trackRunEnd(
       at,
       startedAt,
       reason,
-      run: run.name,
       ...circumstances,
+      // Its requester has heard of a success.
+      ...(steps && { reportedTo: undefined }),
       ...(run.isRebuilt && { isImported: true }),
     };
-  else if (state === 'Completed') {
+  else if (state === 'Completed' && !steps?.isFailure) {
     const ms = computeWorkMs({ startedAt, steps: run.nodes }, new Date(at));
-    const isByPerson = Boolean(run.requester || run.authors || run.attempt > 1);
     outcome = {
       outcome: 'success',
       at,
       startedAt,
       seconds: Math.round(ms / 1000),
-      isByPerson,
+      failedSteps: steps?.text,
       isRebuilt: run.isRebuilt,
     };
   }
   await recordForJob(context, run, outcome);
 }
 
-export async function recordForJob(
-  { store, options }: TrackingContext,
-  run: AttemptRecord,
-  outcome: RunOutcome,
-): Promise<void> {
-  const key = getJobKey(run);
-  const { uid, creationTimestamp = '' } = findJobOrigin(store, key);
-  if (run.createdAt < creationTimestamp) return;
-  const id = `${run.workloadUid} ${run.attempt}`;
-  await options.jobs.recordRunEnd(
-    run.clusterUid,
-    { ...key, uid },
-    { ...outcome, id },
-    options.clock.now(),
-  );
-}
-
-/** Undefined if the run doesn't count against its job, such as one that was rejected, or that a person launched. */
+/** Undefined if the run doesn't count against its job, such as one that was rejected. */
 async function findFailureReason(
   context: TrackingContext,
   run: AttemptRecord,
 ): Promise<string | undefined> {
   const { store } = context;
-  if (run.requester && !run.schedule) return undefined;
   if (hasFailed(run))
     return toPublicText(run, run.status.message || 'The run failed');
   if (!wasCutShort(run)) return undefined;

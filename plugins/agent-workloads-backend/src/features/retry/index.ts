@@ -1,7 +1,7 @@
 export {
   authorizeCronRun,
+  findOperatorRefusal,
   findRunNowRefusals,
-  isOperator,
   readCronWorkflow,
   resolveOperatorRequest,
   submitCronRun,

@@ -106,7 +106,9 @@ export interface SchedulePermissions {
 async function authorizeSchedules({
   namespacePermissions,
   credentials,
-}: CallContext<ScheduleServices>): Promise<SchedulePermissions> {
+}: CallContext<
+  Pick<ScheduleServices, 'namespacePermissions'>
+>): Promise<SchedulePermissions> {
   const allowed = await namespacePermissions.authorize(
     credentials,
     {
@@ -191,6 +193,14 @@ export function getScheduleDenials(
     ...(remove && { delete: remove }),
     ...(run && { run }),
   };
+}
+
+/** Why the caller can't run a schedule now. */
+export async function findScheduleRunRefusal(
+  context: CallContext<Pick<ScheduleServices, 'namespacePermissions'>>,
+  live: LiveSchedule,
+): Promise<string | undefined> {
+  return getScheduleDenials(live, await authorizeSchedules(context)).run;
 }
 
 /** Whether the caller may save the schedule with its values, which shows them its secrets. */

@@ -1,4 +1,5 @@
 export { findScheduleGaps, readSchedule } from './queries';
+export { findScheduleRunRefusal } from './access';
 export { checkRequester } from './checkRequester';
 export {
   hasFailedToLaunch,

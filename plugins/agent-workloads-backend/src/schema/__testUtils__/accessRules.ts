@@ -128,6 +128,9 @@ export async function addBackfill(
   await new BackfillStore(backend.services.db).create(store.clusterUid, ended);
   return backfill.id;
 }
+const cronJob = (portal: BusyPortal): Call => ({
+  path: { ...cronWorkflow(portal).path, kind: 'CronWorkflow' },
+});
 const schedule = { path: { name: 'nightly' } };
 const run =
   (name: string, parts: Call = {}) =>
@@ -336,11 +339,14 @@ export const ACCESS_RULES: Record<string, AccessRule> = {
 
   listJobs: list(['read'], cronWorkflow),
   getJob: {
-    ...anyone(['read'], portal => ({
-      path: { ...cronWorkflow(portal).path, kind: 'CronWorkflow' },
-    })),
+    ...anyone(['read'], cronJob),
     reveals: ['artifact.read'],
   },
+  listJobTimes: anyone(['read'], cronJob),
+  dismissJobFailures: users(['read', 'create'], portal => ({
+    ...cronJob(portal),
+    body: { times: ['2026-11-23T06:00:00Z'] },
+  })),
   listCronWorkflows: list(['read'], cronWorkflow),
   getCronWorkflow: {
     ...anyone(['read'], cronWorkflow),

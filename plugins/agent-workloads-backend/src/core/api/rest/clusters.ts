@@ -96,7 +96,10 @@ export function addClusterRoutes(
 
   router.get('/health', async (_req, res) => {
     const policy = await policyHealth.read();
-    const healthy = policy.healthy && [...clusters.values()].every(isReachable);
+    const healthy =
+      policy.healthy &&
+      [...clusters.values()].every(isReachable) &&
+      services.healthChecks.every(isHealthy => isHealthy());
     res.status(healthy ? 200 : 503).json({ healthy });
   });
 

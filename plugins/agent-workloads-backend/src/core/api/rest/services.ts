@@ -10,5 +10,9 @@ export type RestServices = EntityServices &
   LaunchServices &
   Pick<
     CoreServices,
-    'config' | 'environmentSources' | 'newNamespaces' | 'policyHealth'
+    | 'config'
+    | 'environmentSources'
+    | 'healthChecks'
+    | 'newNamespaces'
+    | 'policyHealth'
   >;

@@ -12,6 +12,8 @@ export type JobKey = Pick<JobView, 'namespace' | 'kind' | 'name'>;
 export interface Job extends JobKey {
   /** Why the backend can say nothing about it. */
   unseenReason?: string;
+  /** What was thrown while it was read. */
+  error?: unknown;
   /** Absent for a template, and if its CronWorkflow or schedule is gone. */
   timing?: JobTiming;
   runs: readonly ActiveRun[];
@@ -35,7 +37,13 @@ export interface JobTiming {
   isUntouched?: boolean;
   /** Set if Argo skips times while a run is active. */
   forbid?: {
-    blockingRun?: { name: string; workload: string; startedAt: string };
+    blockingRun?: {
+      name: string;
+      workload: string;
+      startedAt: string;
+      /** True if somebody submitted it, as for a backfill. */
+      isExtra?: boolean;
+    };
   };
   /** What to check if it is overdue. */
   advice?: string;
@@ -47,6 +55,7 @@ export interface ActiveRun {
   name: string;
   createdAt: string;
   startedAt?: string;
+  scheduledTime?: string;
   /** When Argo fails it, because of `activeDeadlineSeconds`. */
   deadline?: string;
   /** Lazy, because it unpacks the Workflow's nodes. */
@@ -62,7 +71,14 @@ export interface ActiveRun {
 export interface JobRecord {
   results: JobResults;
   /** The timing that the leader last saw. `since` is absent until it has seen a change. */
-  observed?: { timing: string; since?: string };
+  observed?: {
+    timing: string;
+    since?: string;
+    /** The schedules whose missed times are stored, and up to when. Without `untilMs`, their time zone isn't known. */
+    counted?: { schedules: string; untilMs?: number };
+  };
+  /** The subjects whose work wasn't done, and the latest of them. */
+  missing?: { count: number; latest: string };
   notified?: JobNotice;
 }
 
@@ -82,7 +98,7 @@ export interface JobNotice {
 /** A job's state, with the reason. */
 export interface JobHealth {
   state: JobState;
-  /** It has no values, unless it is from Argo. */
+  /** It has no values, unless it is from Argo. A healthy job has one if steps failed. */
   message?: string;
   isFromArgo?: boolean;
   /** The name of the workload that the message is about. */
@@ -93,6 +109,8 @@ export interface JobHealth {
   isConfirmed?: boolean;
   /** The first time at which Argo should have acted, and hasn't. It is set before that counts as a problem. */
   missedAtMs?: number;
+  /** Why it couldn't be checked, for the log. */
+  error?: unknown;
 }
 
 export const EMPTY_RECORD: JobRecord = { results: { failureCount: 0 } };

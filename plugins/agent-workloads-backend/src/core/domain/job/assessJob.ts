@@ -1,15 +1,36 @@
-import { DAY_MS } from '../time';
 import { findStartProblem } from './findStartProblem';
 import { findStuckRun } from './findStuckRun';
 import { toRunSubject, type Job, type JobHealth } from './Job';
-import { isFailing, type JobFailure } from './jobResults';
+import { isFailing } from './jobResults';
+import { keepsTimes } from './ownTimes';
 
-/** The state of a job, for the pages and the notifications alike. */
+export const MALFORMED_JOB =
+  "Backstage can't read this job or one of its runs. Check them with argo lint, and ask an administrator to read the backend's log";
+
+/** The state of a job, for the pages and the notifications alike. Nothing in one job's objects may fail those of the others. */
 export function assessJob(job: Job, now: Date): JobHealth {
-  const { unseenReason, timing, record } = job;
-  if (unseenReason) return { state: 'NotChecked', message: unseenReason };
+  const { unseenReason, error } = job;
+  if (unseenReason)
+    return { state: 'NotChecked', message: unseenReason, error };
+  try {
+    return assess(job, now);
+  } catch (thrown) {
+    return { state: 'NotChecked', message: MALFORMED_JOB, error: thrown };
+  }
+}
+
+/** How many of its scheduled times or, for a template, of its failed runs still need a repair. */
+export function countMissing({ timing, record, unseenReason }: Job): number {
+  const count = record.missing?.count ?? 0;
+  return count > 0 && !unseenReason && (!timing || keepsTimes(timing))
+    ? count
+    : 0;
+}
+
+function assess(job: Job, now: Date): JobHealth {
+  const { timing } = job;
   const start =
-    timing && !timing.pausedState ? findStartProblem(timing, record, now) : {};
+    timing && !timing.pausedState ? findStartProblem(timing, job, now) : {};
   if (!start.state) return { ...assessRuns(job, now), ...start };
   const { cause } =
     job.runs.find(({ name }) => name === start.run)?.readProgress() ?? {};
@@ -33,39 +54,60 @@ function assessRuns(job: Job, now: Date): JobHealth {
     !(failed?.isBlocked && job.runs.some(({ name }) => name === failed.run))
   )
     return stuck;
+  const reason = failed?.reason ?? 'Its last run failed';
+  if (timing?.pausedState === 'Stopped' && failed)
+    return {
+      state: 'CannotStart',
+      subject: 'Stopped',
+      message: `Its stopStrategy has stopped it for good after a failure. Fix the cause, and create the CronWorkflow again. The last failure: ${reason}`,
+      run: failed.run,
+      isConfirmed: true,
+    };
   if (timing?.pausedState) return { state: timing.pausedState };
   if (failed)
     return {
       state: 'Failing',
-      message: failed.reason ?? 'Its last run failed',
+      message: reason,
       run: failed.run,
       isConfirmed: true,
       ...(failed.isBlocked && { subject: toRunSubject(failed.run) }),
     };
-  const unrepaired = findUnrepairedFailure(job, now);
-  if (unrepaired)
-    return {
-      state: 'Failing',
-      message: `Its last run succeeded, but an earlier one failed: ${
-        unrepaired.reason ?? 'The run failed'
-      }`,
-      run: unrepaired.run,
-      isConfirmed: true,
-    };
+  if (job.kind === 'Template' && countMissing(job) > 0)
+    return describeUnrepaired(job);
   if (timing?.uncheckedReason)
     return { state: 'NotChecked', message: timing.uncheckedReason };
+  if (lacksLatestTime(job))
+    return { state: 'NoResult', message: 'Its latest time had no run' };
   if (otherAt > succeededAt)
     return { state: 'NoResult', message: "Its last run didn't succeed" };
-  return { state: succeededAt ? 'Healthy' : 'NoResult' };
+  if (!succeededAt) return { state: 'NoResult' };
+  const { text: message, run } = record.results.failedSteps ?? {};
+  return { state: 'Healthy', ...(message && { message, run }) };
 }
 
-/** A later event doesn't repair an earlier one. So a template's failure counts for a day, or until a person's run succeeds. */
-function findUnrepairedFailure(
-  { kind, record }: Job,
-  now: Date,
-): JobFailure | undefined {
-  const { failure, repairedAt = '' } = record.results;
-  if (kind !== 'Template' || !failure || failure.isBlocked) return undefined;
-  const isRecent = now.getTime() - Date.parse(failure.at) < DAY_MS;
-  return isRecent && failure.at >= repairedAt ? failure : undefined;
+/** A later event doesn't repair an earlier one. */
+function describeUnrepaired(job: Job): JobHealth {
+  const count = countMissing(job);
+  const { failure } = job.record.results;
+  const last = failure?.isResolved || failure?.isBlocked ? undefined : failure;
+  const text =
+    count === 1
+      ? "An earlier run failed, and isn't repaired"
+      : `${count} earlier runs failed, and aren't repaired`;
+  return {
+    state: 'Failing',
+    message: last?.reason ? `${text}. The last failure: ${last.reason}` : text,
+    run: last?.run,
+    isConfirmed: true,
+  };
+}
+
+/** True if a time was skipped without an alert, as by `Forbid`, and no later one has a run. */
+function lacksLatestTime(job: Job): boolean {
+  const { missing, results } = job.record;
+  return (
+    countMissing(job) > 0 &&
+    (missing?.latest ?? '') > (results.latestTime ?? '') &&
+    job.runs.length === 0
+  );
 }

@@ -1,11 +1,16 @@
-import { findLatestMs } from '../time';
+import { findLatestMs, HOUR_MS, toKubeTimestamp } from '../time';
 import {
   toRunSubject,
+  type ActiveRun,
   type JobHealth,
   type JobRecord,
   type JobTiming,
 } from './Job';
-import { findFirstTime, hasPassed } from './missedTimes';
+import { findFirstTime, followsClockChange, hasPassed } from './missedTimes';
+import { getKnownSchedules, isOwnTime, keepsTimes } from './ownTimes';
+
+const SKIPPED =
+  'Its concurrencyPolicy is Forbid, and another run was active, such as that of a backfill';
 
 /**
  * What the record should say about a job's timing. A resumption, a repair and a new schedule all restart the count of
@@ -21,7 +26,7 @@ export function observeTiming(
   if (!observed) return { timing };
   return observed.timing === timing
     ? observed
-    : { timing, since: now.toISOString() };
+    : { ...observed, timing, since: now.toISOString() };
 }
 
 /** Until this time, `findStartProblem` finds nothing, whatever the job's record says. */
@@ -35,7 +40,7 @@ export function findEarliestProblemMs(timing: JobTiming): number {
 /** Why a job starts no runs. It has only `missedAtMs` if the job is late, but not yet overdue. */
 export function findStartProblem(
   timing: JobTiming,
-  record: JobRecord,
+  { record, runs }: { record: JobRecord; runs: readonly ActiveRun[] },
   now: Date,
 ): Partial<JobHealth> {
   const { refusal, schedules, forbid, advice = '' } = timing;
@@ -43,21 +48,15 @@ export function findStartProblem(
     return { state: 'CannotStart', subject: 'CannotStart', ...refusal };
   if (!schedules || timing.pausedState || timing.isConditional) return {};
   const { results } = record;
-  const sinceMs = Math.max(
-    timing.handledAtMs,
-    findLatestMs([
-      observeTiming(timing, record, now).since,
-      // Argo records no time that it skips.
-      forbid && results.endedAt,
-    ]),
-  );
   const overdue = (message: string): JobHealth => ({
     state: 'Overdue',
     subject: `Overdue ${timing.handledAtMs}`,
     message,
   });
-  if (forbid?.blockingRun) {
-    const { name, workload, startedAt } = forbid.blockingRun;
+  const { blockingRun } = forbid ?? {};
+  // A time that an extra run costs is reported like any other that is missed.
+  if (blockingRun && !(blockingRun.isExtra && keepsTimes(timing))) {
+    const { name, workload, startedAt } = blockingRun;
     const startMs = Math.max(Date.parse(startedAt), timing.handledAtMs);
     const usualEnd = new Date(
       startMs + (results.longest?.elapsedSeconds ?? 0) * 1000,
@@ -74,6 +73,7 @@ export function findStartProblem(
         }
       : {};
   }
+  const sinceMs = findHandledMs(timing, { record, runs }, now);
   if (!hasPassed('missedOne', schedules, sinceMs, now)) return {};
   const missedAtMs = findFirstTime(schedules, sinceMs);
   if (timing.isUntouched)
@@ -81,10 +81,64 @@ export function findStartProblem(
       missedAtMs,
       ...overdue(`Argo has ignored its first scheduled time. ${advice}`),
     };
-  if (!hasPassed('overdue', schedules, sinceMs, now)) return { missedAtMs };
-  const since = new Date(sinceMs).toISOString().slice(0, 16).replace('T', ' ');
+  const rule = mustNotMiss(timing, missedAtMs) ? 'overdueAtOnce' : 'overdue';
+  if (!hasPassed(rule, schedules, sinceMs, now)) return { missedAtMs };
+  if (rule === 'overdue')
+    return {
+      missedAtMs,
+      ...overdue(`It has started no run since ${format(sinceMs)}. ${advice}`),
+    };
+  // Argo records no time that it skips, so an extra run since then is the only sign.
+  const wasSkipped =
+    blockingRun || (forbid && findLatestMs([results.endedAt]) > missedAtMs);
   return {
     missedAtMs,
-    ...overdue(`It has started no run since ${since} UTC. ${advice}`),
+    ...overdue(
+      `It has started no run for ${format(missedAtMs)}. ${
+        wasSkipped ? SKIPPED : advice
+      }`,
+    ),
   };
+}
+
+/** Up to when the job has done what its schedule asks, or was excused. */
+function findHandledMs(
+  timing: JobTiming,
+  { record, runs }: { record: JobRecord; runs: readonly ActiveRun[] },
+  now: Date,
+): number {
+  const { latestTime, endedAt, scheduledEndedAt } = record.results;
+  const runningTimes = runs
+    .map(({ scheduledTime }) => Date.parse(scheduledTime ?? ''))
+    .filter(ms => ms > timing.handledAtMs && ms <= now.getTime())
+    .filter(ms => isOwnTime(timing, ms));
+  // Argo records no time that it skips.
+  const skippedUntil =
+    timing.forbid &&
+    (latestTime && keepsTimes(timing) ? scheduledEndedAt : endedAt);
+  return Math.max(
+    timing.handledAtMs,
+    ...runningTimes,
+    findLatestMs([
+      observeTiming(timing, record, now).since,
+      latestTime,
+      skippedUntil,
+    ]),
+  );
+}
+
+/** True if the next time is at least an hour later, and Argo certainly should have started this one. */
+function mustNotMiss(timing: JobTiming, timeMs: number): boolean {
+  const schedules = getKnownSchedules(timing);
+  return (
+    schedules !== undefined &&
+    keepsTimes(timing) &&
+    findFirstTime(schedules, timeMs) - timeMs >= HOUR_MS &&
+    !followsClockChange(schedules, timeMs)
+  );
+}
+
+function format(timeMs: number): string {
+  const text = toKubeTimestamp(new Date(timeMs));
+  return `${text.slice(0, 16).replace('T', ' ')} UTC`;
 }

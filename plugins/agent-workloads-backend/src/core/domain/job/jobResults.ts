@@ -1,4 +1,5 @@
 import { sha256Hex } from '../digest';
+import { HOUR_MS } from '../time';
 
 const KEPT_RUNS = 30;
 
@@ -7,13 +8,17 @@ export interface JobResults {
   succeededAt?: string;
   /** When the last success ended that was rebuilt after a restore. Nobody is told of a recovery for it. */
   rebuiltSuccessAt?: string;
-  /** When a run last succeeded that a person started or retried. */
-  repairedAt?: string;
+  /** The latest scheduled time that has a result. The job's state follows that. */
+  latestTime?: string;
+  /** The failed steps of the success at `succeededAt`. */
+  failedSteps?: { text: string; run?: string };
   /** The longest of its last successes, without and with their waits, and how many those are. */
   longest?: { seconds: number; elapsedSeconds: number; of: number };
   failure?: JobFailure;
   /** When any of its runs last ended. */
   endedAt?: string;
+  /** The same for the runs that Argo started at their scheduled time. */
+  scheduledEndedAt?: string;
   /** When a run last ended that neither succeeded nor counts as a failure. */
   otherAt?: string;
   /** All failures for the owner to hear of, since the job has a record. */
@@ -33,6 +38,9 @@ export interface JobFailure {
   reason?: string;
   /** The name of the workload. */
   run?: string;
+  subject?: string;
+  /** True if it was repaired or dismissed, or a later time has succeeded. */
+  isResolved?: boolean;
   /** True if the run hasn't ended, but has been blocked for too long. */
   isBlocked?: boolean;
   /** True if the run ended before its namespace showed all runs, or was rebuilt after a restore. Nobody is notified of that. */
@@ -47,81 +55,169 @@ export type RecentRuns = Partial<
   >
 >;
 
+export interface JobMemory {
+  results: JobResults;
+  recent: RecentRuns;
+}
+
 export type RunOutcome =
   | {
       outcome: 'success';
       at: string;
       startedAt: string;
       seconds: number;
-      isByPerson?: boolean;
+      failedSteps?: string;
       isRebuilt?: boolean;
     }
   | ({ outcome: 'failure'; reportedTo?: string } & JobFailure)
   | { outcome: 'other'; at: string };
 
-/** `id` identifies the attempt. */
-export type RunEnd = RunOutcome & { id: string };
+export type RunEnd = RunOutcome & {
+  /** Identifies the attempt. */
+  id: string;
+  /** The name of the workload. */
+  run?: string;
+  subject?: string;
+  /** True if the job has a schedule, so that its subjects are times. */
+  isScheduled?: boolean;
+  isByArgo?: boolean;
+};
 
 /** Within the same second, a failure wins. */
 export function isFailing({ failure, succeededAt = '' }: JobResults): boolean {
-  return failure !== undefined && failure.at >= succeededAt;
+  return (
+    failure !== undefined && !failure.isResolved && failure.at >= succeededAt
+  );
 }
 
 /** Adds the end of a run. Ends can arrive in any order, and more than once. */
-export function addRunEnd(
-  before: { results: JobResults; recent: RecentRuns },
-  end: RunEnd,
-): { results: JobResults; recent: RecentRuns } {
+export function addRunEnd(before: JobMemory, end: RunEnd): JobMemory {
+  const { results, recent } = addMeasurements(before, end);
+  if (!decidesState(before.results, end)) return { results, recent };
+  if (end.isScheduled && end.subject && end.subject !== results.latestTime) {
+    results.latestTime = end.subject;
+    // An earlier time's run may have ended later.
+    if (end.outcome === 'success') {
+      delete results.otherAt;
+      results.failure &&= { ...results.failure, isResolved: true };
+    }
+    if ((results.succeededAt ?? '') >= end.at) delete results.succeededAt;
+  }
+  if (end.outcome === 'failure') return addFailure({ results, recent }, end);
+  if (end.outcome === 'other') results.otherAt = later(results.otherAt, end.at);
+  // The late success of an older run says nothing about a newer one's failure.
+  else if (
+    end.at >= (results.succeededAt ?? '') &&
+    (!isFailing(results) || end.startedAt >= (results.failure?.startedAt ?? ''))
+  ) {
+    const { at, run, failedSteps: text } = end;
+    results.succeededAt = at;
+    results.failedSteps = text ? { text, run } : undefined;
+  }
+  return { results, recent };
+}
+
+/** Accounts for the times or runs that somebody has dismissed. Their work wasn't done, so they make no job healthy. */
+export function addDismissal(
+  results: JobResults,
+  { times, runs, at }: { times: string[]; runs: string[]; at: string },
+): JobResults {
+  const { failure, latestTime = '' } = results;
+  const latest = times.reduce(later, '');
+  const isAboutFailure =
+    times.includes(failure?.subject ?? '') || runs.includes(failure?.run ?? '');
+  const isLatest = latest !== '' && latest >= latestTime;
+  return {
+    ...results,
+    ...(failure &&
+      isAboutFailure && { failure: { ...failure, isResolved: true } }),
+    ...(isLatest && { latestTime: latest }),
+    ...((isLatest || (isAboutFailure && isFailing(results))) && {
+      otherAt: at,
+    }),
+  };
+}
+
+/** What holds whatever the run was for: when it ended, how long it took, and that it repairs its own subject. */
+function addMeasurements(before: JobMemory, end: RunEnd): JobMemory {
   const { recent } = before;
   const results = { ...before.results };
-  if (!(end.outcome === 'failure' && end.isBlocked))
+  if (!(end.outcome === 'failure' && end.isBlocked)) {
     results.endedAt = later(results.endedAt, end.at);
-  if (end.outcome === 'other')
-    return {
-      results: { ...results, otherAt: later(results.otherAt, end.at) },
-      recent,
-    };
-  const entry = { id: sha256Hex(end.id).slice(0, 8), at: end.at };
-  if (end.outcome === 'success') {
-    const { at, startedAt, seconds } = end;
-    const elapsedSeconds = (Date.parse(at) - Date.parse(startedAt)) / 1000;
-    const successes = keep(recent.successes, {
-      ...entry,
-      seconds,
-      elapsedSeconds,
-    });
-    // The late success of an older run says nothing about a newer one's failure.
-    if (!isFailing(results) || startedAt >= (results.failure?.startedAt ?? ''))
-      results.succeededAt = later(results.succeededAt, at);
-    if (end.isRebuilt)
-      results.rebuiltSuccessAt = later(results.rebuiltSuccessAt, at);
-    if (end.isByPerson) results.repairedAt = later(results.repairedAt, at);
-    results.longest = {
-      seconds: Math.max(...successes.map(each => each.seconds ?? 0)),
-      elapsedSeconds: Math.max(
-        ...successes.map(each => each.elapsedSeconds ?? 0),
-      ),
-      of: successes.length,
-    };
-    return { results, recent: { ...recent, successes } };
+    if (end.isByArgo)
+      results.scheduledEndedAt = later(results.scheduledEndedAt, end.at);
   }
-  const { id: _id, outcome: _outcome, reportedTo, ...failure } = end;
+  if (end.outcome !== 'success') return { results, recent };
+  const { at, startedAt, seconds, subject, run } = end;
+  const elapsedSeconds = (Date.parse(at) - Date.parse(startedAt)) / 1000;
+  const successes = keep(recent.successes, {
+    ...toEntry(end),
+    seconds,
+    elapsedSeconds,
+  });
+  results.longest = {
+    seconds: Math.max(...successes.map(each => each.seconds ?? 0)),
+    elapsedSeconds: Math.max(
+      ...successes.map(each => each.elapsedSeconds ?? 0),
+    ),
+    of: successes.length,
+  };
+  if (end.isRebuilt)
+    results.rebuiltSuccessAt = later(results.rebuiltSuccessAt, at);
+  const { failure } = results;
+  if (
+    subject &&
+    failure?.subject === subject &&
+    (at > failure.at || (at === failure.at && run === failure.run))
+  )
+    results.failure = { ...failure, isResolved: true };
+  return { results, recent: { ...recent, successes } };
+}
+
+/** A scheduled job follows its latest time. Until it has one, other runs are all that is known of it. */
+function decidesState(results: JobResults, end: RunEnd): boolean {
+  const { latestTime, failure } = results;
+  if (!end.isScheduled) return true;
+  if (latestTime) return (end.subject ?? '') >= latestTime;
+  // A failure without a time may still have been a later time's.
+  const isOlder =
+    isFailing(results) &&
+    Date.parse(end.subject ?? '') + HOUR_MS <
+      Date.parse(failure?.startedAt ?? '');
+  return !isOlder;
+}
+
+function addFailure(
+  { results: before, recent }: JobMemory,
+  end: RunEnd & { outcome: 'failure' },
+): JobMemory {
+  const results = { ...before };
+  const { at, startedAt, reason, run, subject, isBlocked, isImported } = end;
+  const entry = toEntry(end);
   const failures = keep(recent.failures, entry);
   const isNew =
     failures.includes(entry) &&
-    !end.isImported &&
-    end.at > (results.countedUntil ?? '');
-  if (isNew && reportedTo) results.reported = { to: reportedTo, at: end.at };
+    !isImported &&
+    at > (results.countedUntil ?? '');
+  if (isNew && end.reportedTo) results.reported = { to: end.reportedTo, at };
   else if (isNew) {
     results.failureCount += 1;
     if (!isFailing(results) || results.failure?.isImported)
       results.firstFailure = results.failureCount;
   }
-  const latest = results.failure?.at ?? '';
+  const { at: latest = '', subject: earlier = '' } = results.failure ?? {};
+  const isLaterTime = end.isScheduled && earlier && (subject ?? '') > earlier;
   // Otherwise, two failures of the same second would keep replacing each other.
-  if (end.at > latest || (end.at === latest && failures.includes(entry)))
-    results.failure = failure;
+  if (isLaterTime || at > latest || (at === latest && failures.includes(entry)))
+    results.failure = {
+      ...{ at, startedAt, reason, run, subject },
+      ...{ isBlocked, isImported },
+    };
   return { results, recent: { ...recent, failures } };
+}
+
+function toEntry({ id, at }: RunEnd): { id: string; at: string } {
+  return { id: sha256Hex(id).slice(0, 8), at };
 }
 
 function keep<Entry extends { id: string; at: string }>(

@@ -2,6 +2,7 @@ import { listScheduledTimes } from '../argo/listScheduledTimes';
 import type { CronSchedule } from '../argo/parseCronSchedule';
 import { memoize } from '../memoize';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from '../time';
+import { lacksTimeZone } from './ownTimes';
 
 const GRACE_MS = 15 * MINUTE_MS;
 const UNKNOWN_ZONE_MS = 14 * HOUR_MS;
@@ -15,6 +16,8 @@ const ZONE_OFFSETS_MS = Array.from(
 const RULES = {
   // The minute lets Argo write the status.
   missedOne: (first: number) => first + MINUTE_MS,
+  // An owner can't wait for the second time if that is hours away.
+  overdueAtOnce: (first: number) => first + GRACE_MS,
   missedTwo: (_first: number, second: number) => second,
   // With daylight saving time, a day can have 25 hours.
   overdue: (first: number, second: number) =>
@@ -51,21 +54,48 @@ export function hasPassed(
   now: Date,
 ): boolean {
   const elapsedMs = now.getTime() - sinceMs;
-  if (elapsedMs < (rule === 'overdue' ? GRACE_MS : MINUTE_MS)) return false;
-  const zoneless = schedules.flatMap(each =>
-    'schedule' in each && !each.timeZone ? each : [],
-  );
-  const dependsOnZone = zoneless.some(each => !each.isAroundTheClock);
-  const allowanceMs = rule === 'overdue' && dependsOnZone ? UNKNOWN_ZONE_MS : 0;
+  const isOverdue = rule.startsWith('overdue');
+  if (elapsedMs < (isOverdue ? GRACE_MS : MINUTE_MS)) return false;
+  const allowanceMs = isOverdue ? getAllowanceMs(schedules) - GRACE_MS : 0;
   const isPast = (offsets: readonly number[], extraMs = 0) =>
     computeDeadline(rule, schedules, sinceMs, offsets) + extraMs <=
     now.getTime();
   // The first test settles nearly all jobs, and is far cheaper.
   return (
     isPast([0], allowanceMs) &&
-    (zoneless.length === 0 || isPast(ZONE_OFFSETS_MS))
+    (!lacksTimeZone(schedules) || isPast(ZONE_OFFSETS_MS))
   );
 }
+
+/** How long after a scheduled time its run may still appear. */
+export function getAllowanceMs(schedules: readonly CronSchedule[]): number {
+  const dependsOnZone = schedules.some(
+    each => 'schedule' in each && !each.timeZone && !each.isAroundTheClock,
+  );
+  return GRACE_MS + (dependsOnZone ? UNKNOWN_ZONE_MS : 0);
+}
+
+/** True if a time zone of these schedules changed its clocks just before this time. Argo skips a time that doesn't exist. */
+export function followsClockChange(
+  schedules: readonly CronSchedule[],
+  timeMs: number,
+): boolean {
+  return schedules.some(each => {
+    if (!('schedule' in each)) return false;
+    const { timeZone = 'UTC' } = each;
+    return (
+      formatOffset(timeZone, timeMs) !==
+      formatOffset(timeZone, timeMs - HOUR_MS)
+    );
+  });
+}
+
+const formatOffset = memoize(
+  (timeZone: string, timeMs: number) =>
+    new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' })
+      .formatToParts(timeMs)
+      .findLast(({ type }) => type === 'timeZoneName')?.value,
+);
 
 /** The first scheduled time after this one, in UTC if it has no time zone. */
 export function findFirstTime(

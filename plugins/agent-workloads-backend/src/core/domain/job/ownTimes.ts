@@ -4,7 +4,7 @@ import { memoize } from '../memoize';
 import { DAY_MS, HOUR_MS } from '../time';
 import type { JobTiming } from './Job';
 
-type Times = Pick<JobTiming, 'schedules' | 'lastScheduledAt'>;
+export type JobTimes = Pick<JobTiming, 'schedules' | 'lastScheduledAt'>;
 
 /** No clock changes in the weeks that follow. */
 const SAMPLE_MS = Date.parse('2026-01-05T00:00:00Z') - 1;
@@ -17,7 +17,7 @@ const PAGE_SIZE = 32;
 export function getKnownSchedules({
   schedules,
   lastScheduledAt,
-}: Times): readonly CronSchedule[] | undefined {
+}: JobTimes): readonly CronSchedule[] | undefined {
   if (!schedules?.length || schedules.some(each => 'intervalSeconds' in each))
     return undefined;
   const lastMs = Date.parse(lastScheduledAt ?? '');
@@ -31,7 +31,7 @@ export function lacksTimeZone(schedules: readonly CronSchedule[]): boolean {
 }
 
 /** True if the job's schedule is known to have this time. */
-export function isOwnTime(timing: Times, timeMs: number): boolean {
+export function isOwnTime(timing: JobTimes, timeMs: number): boolean {
   const schedules = getKnownSchedules(timing);
   return schedules !== undefined && includesTime(schedules, timeMs);
 }
@@ -64,7 +64,7 @@ export const getFrequency = memoize(
 );
 
 /** A job that runs every few minutes needs only its state. Any other has a result for each time. */
-export function keepsTimes({ schedules }: Times): boolean {
+export function keepsTimes({ schedules }: JobTimes): boolean {
   return !schedules?.length || getFrequency(schedules) !== 'Frequent';
 }
 

@@ -1,5 +1,6 @@
 import { mockCredentials } from '@backstage/backend-test-utils';
 import request from 'supertest';
+import { SCHEDULED_TIME_ANNOTATION } from '../../../core/domain/argo/scheduledTime';
 import type { Connection } from '../../../core/domain/pipeline/connected/Connection';
 import { toKubeTimestamp } from '../../../core/domain/time';
 import { reconcile } from '../../../core/reconciler/reconcile';
@@ -48,7 +49,9 @@ export async function setUpJobs(settings: Partial<Connection> | null = {}) {
   store.externalWorkflows.onChange(each => recorder.onWorkflowChange(each));
   await recorder.open();
   await recorder.catchUp(settings ? ['demo'] : [], signal);
-  let check = new JobCheck(options, store);
+  const setStates = jest.fn();
+  const createCheck = () => new JobCheck(options, store, { setStates });
+  let check = createCheck();
   const now = () => toKubeTimestamp(clock.now());
   const toMetadata = (
     name: string,
@@ -93,7 +96,8 @@ export async function setUpJobs(settings: Partial<Connection> | null = {}) {
     pass,
     now,
     send,
-    restart: () => (check = new JobCheck(options, store)),
+    setStates,
+    restart: () => (check = createCheck()),
     getJob: (kind = 'CronWorkflow') =>
       get(`/jobs/embedded/demo/${kind}/backup`),
     listSent: (): string[] =>
@@ -120,6 +124,7 @@ export async function setUpJobs(settings: Partial<Connection> | null = {}) {
         waits = '',
         message = '',
         isEvent = false,
+        scheduledTime = '',
         spec = {},
         status = {},
       } = {},
@@ -138,6 +143,9 @@ export async function setUpJobs(settings: Partial<Connection> | null = {}) {
         kind: 'Workflow',
         metadata: {
           ...toMetadata(name, store.externalWorkflows),
+          ...(scheduledTime && {
+            annotations: { [SCHEDULED_TIME_ANNOTATION]: scheduledTime },
+          }),
           ...(isEvent
             ? { generateName: 'backup-' }
             : { labels: { 'workflows.argoproj.io/cron-workflow': 'backup' } }),

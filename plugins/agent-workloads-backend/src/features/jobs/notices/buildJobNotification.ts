@@ -1,4 +1,5 @@
 import { formatNames } from '../../../core/domain/formatNames';
+import { countMissing } from '../../../core/domain/job/assessJob';
 import { formatJobKey, type JobState } from '../../../core/domain/job/Job';
 import type { Payload } from '../../../core/wiring/NotificationSender';
 import { buildNotificationScope } from '../../notifications';
@@ -57,10 +58,9 @@ function chooseScope(
 
 function describeJob(cluster: Cluster, job: CheckedJob, notice: Notice): Text {
   const { namespace, kind, name, health, record } = job;
-  const path = [cluster.name, namespace, name]
-    .map(encodeURIComponent)
-    .join('/');
-  const link = `/agent-workloads/${PAGES[kind]}/${path}`;
+  const toPath = (last: string) =>
+    [cluster.name, namespace, last].map(encodeURIComponent).join('/');
+  const link = `/agent-workloads/${PAGES[kind]}/${toPath(name)}`;
   const count = countUntoldFailures(job);
   if (notice.news === 'recovery')
     return {
@@ -73,11 +73,16 @@ function describeJob(cluster: Cluster, job: CheckedJob, notice: Notice): Text {
         record.notified?.group
           ? 'The jobs that were reported with it work again, or were suspended or deleted'
           : count > 0 && `Before that, ${countRuns(count, 'more ')} failed`,
+        describeMissing(job),
       ]),
     };
   const isAboutFailures =
     notice.news !== 'problem' || health.state === 'Failing';
-  const { reason = 'The run failed', isBlocked } = record.results.failure ?? {};
+  const {
+    reason = 'The run failed',
+    isBlocked,
+    run,
+  } = record.results.failure ?? {};
   const problem = health.isFromArgo
     ? "Argo can't submit it. Open it for Argo's error"
     : health.state !== 'Failing' && TITLES[health.state] && health.message;
@@ -85,8 +90,12 @@ function describeJob(cluster: Cluster, job: CheckedJob, notice: Notice): Text {
     notice.news === 'reminder'
       ? countRuns(count, 'more ')
       : count > 1 && countRuns(count);
+  const failuresLink =
+    run && count <= 1
+      ? `/agent-workloads/${toPath(run)}`
+      : `${link}?runs=failed`;
   return {
-    link: isAboutFailures && !isBlocked ? `${link}?runs=failed` : link,
+    link: isAboutFailures && !isBlocked ? failuresLink : link,
     title: `${TITLES[health.state] ?? 'Failed runs'}: ${formatName(job)}`,
     description: joinSentences([
       problem,
@@ -95,6 +104,7 @@ function describeJob(cluster: Cluster, job: CheckedJob, notice: Notice): Text {
           notice.news === 'problem' ? '' : ' since the last notification'
         }`,
       (isAboutFailures || count > 0) &&
+        health.subject !== 'Stopped' &&
         (counted || problem ? `The last failure: ${reason}` : reason),
       isAboutFailures &&
         'Until a run succeeds, further failures are reported once a day',
@@ -110,10 +120,9 @@ function describeJobs(cluster: Cluster, notice: Notice): Text {
     ({ health }) => TITLES[health.state] ?? 'Failed runs',
   );
   const failures = jobs.reduce((sum, job) => sum + countUntoldFailures(job), 0);
-  const isScheduled = jobs.some(({ kind }) => kind !== 'Template');
   const isOverdue = jobs.every(({ health }) => health.state === 'Overdue');
   return {
-    link: `/agent-workloads${isScheduled ? '/schedules' : ''}`,
+    link: '/agent-workloads/schedules',
     title: `${jobs.length} jobs ${
       isOverdue ? 'are overdue' : 'have a problem'
     }`,
@@ -126,6 +135,14 @@ function describeJobs(cluster: Cluster, notice: Notice): Text {
       describeOutage(cluster, notice),
     ]),
   };
+}
+
+function describeMissing(job: CheckedJob): string | false {
+  const count = countMissing(job);
+  return (
+    count > 0 &&
+    `${count} earlier ${count === 1 ? 'time is' : 'times are'} still missing`
+  );
 }
 
 function describeOutage(

@@ -26,22 +26,26 @@ export interface CheckedJob extends OwnedJob {
 /** When each current problem was first seen, by its job and subject. */
 export type FirstSeen = ReadonlyMap<string, number>;
 
-/** Adds the state to the jobs that somebody can hear of. */
+/** Adds the state to all jobs. `checked` has those that somebody can hear of. */
 export function checkJobs<T extends OwnedJob>(
   jobs: readonly T[],
   before: FirstSeen,
   now: Date,
-): { checked: Array<T & CheckedJob>; firstSeen: FirstSeen } {
+): {
+  assessed: Array<T & { health: JobHealth }>;
+  checked: Array<T & CheckedJob>;
+  firstSeen: FirstSeen;
+} {
   const firstSeen = new Map<string, number>();
-  const checked = jobs.flatMap(job => {
-    const { recipient } = job;
-    if (!recipient || job.unseenReason) return [];
-    const health = assessJob(job, now);
+  const assessed = jobs.map(job => ({ ...job, health: assessJob(job, now) }));
+  const checked = assessed.flatMap(job => {
+    const { recipient, health } = job;
+    if (!recipient || job.unseenReason || health.error) return [];
     const key = `${formatJobKey(job)} ${health.subject}`;
     const since = before.get(key) ?? now.getTime();
     if (isProblem(health.state)) firstSeen.set(key, since);
     const isSettled = health.isConfirmed || now.getTime() - since >= SETTLE_MS;
-    return { ...job, recipient, health, isSettled };
+    return { ...job, recipient, isSettled };
   });
-  return { checked, firstSeen };
+  return { assessed, checked, firstSeen };
 }

@@ -113,6 +113,8 @@ function hasRecovered({
   if (!notified || !isProblem(notified.state)) return false;
   if (isProblem(health.state) || isFailing(results)) return false;
   if (results.succeededAt === results.rebuiltSuccessAt) return false;
+  // A dismissal isn't a success.
+  if ((results.otherAt ?? '') > (results.succeededAt ?? '')) return false;
   const since = notified.state === 'Failing' ? 0 : Date.parse(notified.at);
   return findLatestMs([results.succeededAt]) > since;
 }

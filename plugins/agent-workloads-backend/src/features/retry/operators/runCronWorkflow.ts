@@ -154,15 +154,20 @@ export async function findRunNowRefusals(
   };
 }
 
-/** Whether the caller may repair the jobs of a namespace. A job can still be refused. */
-export async function isOperator(
+/** Why the caller may not repair the jobs of a namespace. Without a reason, a job can still be refused. */
+export async function findOperatorRefusal(
   context: CallContext<
     Pick<RetryServices, 'callers' | 'clusters' | 'namespacePermissions'>
   >,
   ref: WorkloadRef,
-): Promise<boolean> {
-  const request = await resolveOperatorRequest(context, ref, { fresh: false });
-  return request !== undefined && !findOperatorDenial(request);
+  options = { fresh: false },
+): Promise<Error | undefined> {
+  const request = await resolveOperatorRequest(context, ref, options);
+  return request
+    ? findOperatorDenial(request)
+    : new ConflictError(
+        `The connection of ${ref.namespace} has no operators. Ask an administrator to add some`,
+      );
 }
 
 /** Undefined if the namespace has no operators. */

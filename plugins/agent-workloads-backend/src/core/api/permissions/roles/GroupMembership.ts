@@ -20,6 +20,8 @@ const MAX_CACHE_ENTRIES = 20_000;
 /** The longest that a request waits for the catalog. */
 const CATALOG_TIMEOUT_MS = 2_000;
 
+const SLACK_ANNOTATION = 'slack.com/bot-notify';
+
 interface Options {
   catalog: Pick<CatalogService, 'getEntitiesByRefs'>;
   auth: AuthService;
@@ -128,6 +130,12 @@ export class GroupMembership {
     return refs.filter(ref => !found.get(lower(ref)));
   }
 
+  /** Whether Backstage's Slack module has a channel for this group. Rejects if the catalog is unavailable. */
+  async hasSlackChannel(group: string): Promise<boolean> {
+    const entity = (await this.#read([lower(group)])).get(lower(group));
+    return Boolean(entity?.metadata.annotations?.[SLACK_ANNOTATION]);
+  }
+
   /** Loads display names. Falls back to the last part of the ref if the catalog has none. */
   async loadDisplayNames(
     people: readonly string[],
@@ -187,6 +195,7 @@ export class GroupMembership {
     const fields = [
       'kind',
       'metadata.name',
+      `metadata.annotations.${SLACK_ANNOTATION}`,
       'relations',
       'spec.profile.displayName',
     ];
