@@ -36,6 +36,12 @@ spec:
           annotations:
             summary: The portal is behind in the cluster {{ $labels.cluster }}
             description: Raise agentWorkloads.reconciler.concurrency, or look for errors in the log of the portal.
+        - alert: AgentWorkloadsJobCheckFailing
+          expr: max by (cluster) ({__name__=~"agent_workloads.job_check.failing"}) > 0
+          labels: { severity: critical }
+          annotations:
+            summary: Owners in {{ $labels.cluster }} aren't told when their jobs stop working
+            description: The check of jobs, or the delivery of its notifications, has failed for five minutes. Look at the log of the portal.
         - alert: AgentWorkloadsGateForgotten
           expr: max by (cluster) ({__name__=~"agent_workloads.gates.oldest(_seconds)?"}) > 2 * 86400
           labels: { severity: info }
