@@ -45,7 +45,7 @@ test('a person repeats a workload, and it is launched at its time until they sus
 
   await missOneTime(name);
   await rita
-    .getByRole('link', { name: /^Refund the complaints/ })
+    .getByRole('link', { name: /^\d{4}-.* · Refund the complaints/ })
     .first()
     .click();
   await rita.getByRole('link', { name: 'on a schedule' }).click();
