@@ -79,6 +79,13 @@ const withTimes = (
     { path: '/jobs/*/*/*/nightly-etl', json: { ...nightly, ...change } },
     { path: '/jobs/*/*/*/nightly-etl/times*', json: times },
     {
+      path: '/cron-workflows/*/*/nightly-etl',
+      json: {
+        ...examples.aNightlyCronWorkflow(),
+        refusals: { run: change.refusals?.run },
+      },
+    },
+    {
       path: '/workloads*archived=true*',
       json: { items: toRuns(times).slice(0, 20), total: toRuns(times).length },
     },

@@ -74,6 +74,8 @@ function JobContent(props: { jobRef: JobRef; schedule?: ScheduleView }) {
   const cron = useCronWorkflow(jobRef);
   const warning = (schedule ?? cron.data)?.problem;
   const runnable = cron.data?.refusals && cron.data;
+  // Without operators, only the job has the reason.
+  const refusals = cron.data?.refusals ?? job?.refusals;
   const stoppable = schedule ?? runnable;
   // Runs from before belong to another schedule of the same name.
   const createdSince = schedule?.createdAt;
@@ -111,8 +113,11 @@ function JobContent(props: { jobRef: JobRef; schedule?: ScheduleView }) {
         }
       </Await>
       {cron.data && <SuspensionNotes cron={cron.data} />}
-      {runnable?.refusals?.run && (
-        <RunNowRefusal cron={runnable} reason={runnable.refusals.run} />
+      {cron.data && refusals?.run && (
+        <RunNowRefusal
+          cron={{ ...cron.data, refusals }}
+          reason={refusals.run}
+        />
       )}
       {schedule && !schedule.requester && (
         <Notice

@@ -50,6 +50,9 @@ async function renderJob(
 const findCells = async (name: string) =>
   within(await screen.findByRole('list', { name }));
 
+beforeEach(() => jest.useFakeTimers({ now: NOW, advanceTimers: true }));
+afterEach(() => jest.useRealTimers());
+
 describe('the times of a job', () => {
   it('has a cell for each day, which links to its run, and names the missing days', async () => {
     const { container } = await renderJob({ items: DAYS });
@@ -97,6 +100,15 @@ describe('the times of a job', () => {
     expect(today.getAllByRole('listitem')).toHaveLength(14);
   });
 
+  it('names the year of a far earlier day whose backfill failed', async () => {
+    await renderJob({
+      items: [{ time: '2025-12-07T01:00:00Z', state: 'Failed' }],
+    });
+    expect(
+      await screen.findByLabelText('Sun, Dec 7, 2025: failed'),
+    ).toBeVisible();
+  });
+
   it('says why a job has no times', async () => {
     await renderJob({ items: [], problem: 'It runs every few minutes' });
     expect(await screen.findByText('It runs every few minutes')).toBeVisible();
@@ -116,13 +128,17 @@ describe('the times of a job', () => {
   });
 
   it.each([
-    [{ run: 'No' }, [], 'You can’t run them here: No.'],
+    [{ run: 'No' }, [], 'You can’t run missing work here: No.'],
     [
       { run: 'No', dismiss: 'No' },
       [],
-      'You can’t run or dismiss them here: No.',
+      'You can’t run or dismiss missing work here: No.',
     ],
-    [{}, [aBackfill()], 'You can run them when the active backfill has ended.'],
+    [
+      {},
+      [aBackfill()],
+      'You can run missing work when the active backfill has ended.',
+    ],
   ])(
     'says why the missing days can’t be run with %j',
     async (refusals, backfills, text) => {
@@ -153,7 +169,7 @@ describe('the times of a job', () => {
       { refusals: { dismiss: 'Ask an operator' } },
     );
     expect(await screen.findByRole('alert')).toHaveTextContent(
-      'You can’t dismiss them: Ask an operator',
+      'You can’t dismiss missing work: Ask an operator',
     );
     expect(screen.queryByRole('button', DISMISS)).toBeNull();
   });
@@ -201,6 +217,19 @@ it('links and dismisses the unrepaired runs of a template', async () => {
   expect(api.sent('/dismissals')).toEqual([
     { runs: ['resize-images-0', 'resize-images-7'] },
   ]);
+});
+
+it('says why a CronWorkflow without operators has no Run now', async () => {
+  await renderPages('/cron-workflows/embedded/infra/nightly-etl', {
+    cronWorkflows: [{ ...aNightlyCronWorkflow(), refusals: undefined }],
+    jobs: [aNightlyJob({ refusals: { run: 'It has no operators' } })],
+  });
+  expect(
+    await screen.findByText(
+      /can’t run this CronWorkflow here. It has no operators/,
+    ),
+  ).toBeVisible();
+  expect(screen.queryByText('Run now')).toBeNull();
 });
 
 it('warns of the failed steps of a healthy job', async () => {

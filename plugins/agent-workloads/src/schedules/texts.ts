@@ -94,8 +94,8 @@ export const scheduleMessages = {
     run: {
       days: 'Run missing days',
       times: 'Run missing times',
-      refused: 'You can’t run them here: {{reason}}.',
-      active: 'You can run them when the active backfill has ended.',
+      refused: 'You can’t run missing work here: {{reason}}.',
+      active: 'You can run missing work when the active backfill has ended.',
     },
     repair: {
       Schedule:
@@ -103,14 +103,14 @@ export const scheduleMessages = {
       Template:
         'To repair a run, open it and select Retry or Run again. Only a success with the same values counts.',
     },
-    refused: 'You can’t run or dismiss them here: {{reason}}.',
+    refused: 'You can’t run or dismiss missing work here: {{reason}}.',
     dismiss: {
       action: 'Dismiss',
       title: 'Dismiss missing work of {{name}}',
       effect:
         'Select the work that is no longer needed. It stops counting as missing, and nothing runs. You can’t undo this.',
       all: 'Select all',
-      refused: 'You can’t dismiss them: {{reason}}.',
+      refused: 'You can’t dismiss missing work: {{reason}}.',
     },
   },
   cannotRun: 'Can’t run now',
@@ -124,7 +124,7 @@ export const scheduleMessages = {
   },
   empty: {
     title: 'No jobs yet',
-    text: 'Jobs are schedules, CronWorkflows, and templates that events or argo submit start. To create a schedule, turn on “Repeat on a schedule” in the launch form.',
+    text: 'A job runs on a schedule, or is started by events or with argo submit. To create a schedule, turn on “Repeat on a schedule” in the launch form.',
   },
   noSchedules: {
     title: 'No schedules yet',

@@ -5,7 +5,7 @@ import { isKnownZone } from './timeZone';
 
 type Format = (iso: string) => string;
 
-/** Formats the times of the last few weeks, so without their year. */
+/** Formats a job's past times. */
 export type ZoneFormat = {
   /** The time zone that it uses. */
   zone: string;
@@ -21,6 +21,8 @@ export type ZoneFormat = {
   dateTime: Format;
 };
 
+/** An older time, whose backfill failed, is shown with its year. */
+const RECENT_MS = 100 * 24 * 3_600_000;
 const DATE = { weekday: 'short', day: 'numeric', month: 'short' } as const;
 const CLOCK = { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' } as const;
 
@@ -37,13 +39,21 @@ export function useZoneFormat(timeZone = 'UTC'): ZoneFormat {
       });
       return iso => format.format(new Date(iso));
     };
+    const createDated = (options: Intl.DateTimeFormatOptions): Format => {
+      const [recent, old] = [
+        create(options),
+        create({ ...options, year: 'numeric' }),
+      ];
+      return iso =>
+        (Date.now() - Date.parse(iso) < RECENT_MS ? recent : old)(iso);
+    };
     return {
       zone,
       month: create({ month: 'short' }),
       day: create({ day: 'numeric' }),
-      date: create(DATE),
+      date: createDated(DATE),
       clock: create(CLOCK),
-      dateTime: create({ ...DATE, ...CLOCK }),
+      dateTime: createDated({ ...DATE, ...CLOCK }),
     };
   }, [language, timeZone]);
 }
