@@ -17,7 +17,7 @@ const BINDINGS = {
   'connected-read-only.yaml':
     'read Workflows and logs, but not create or change Workflows',
   'connected-namespace.yaml':
-    "create and change Workflows, which can mount the namespace's Secrets",
+    "create and change Workflows, which can mount the namespace's Secrets, and suspend CronWorkflows",
   'connected-retry.yaml': 'delete the finished pods of Workflows',
 };
 
