@@ -5,7 +5,7 @@ import type { Parameter, Template, WorkflowSpec } from '../model';
 /** Argo checks only these tags before a run. Other text in double braces may not be a tag. */
 const CHECKED = /^(item|steps|inputs|outputs|pod|workflow|tasks)\./;
 const WORKFLOW_TAG =
-  /^workflow\.(name|namespace|uid|mainEntrypoint|serviceAccountName|creationTimestamp(\.s|\.RFC3339)?|(parameters|labels|annotations)(\.json)?|outputs\.parameters\..+|status|failures|duration)$/;
+  /^workflow\.(name|namespace|uid|mainEntrypoint|serviceAccountName|scheduledTime|creationTimestamp(\.s|\.RFC3339)?|(parameters|labels|annotations)(\.json)?|outputs\.parameters\..+|status|failures|duration)$/;
 const REFUSED = /^(=|workflow\.(creationTimestamp\.(?!s$|RFC3339$)|priority$))/;
 const LOCAL_TAG = /^(pod\.name|tasks\.name|steps\.name|item\..+)$/;
 const CALL_TAG =

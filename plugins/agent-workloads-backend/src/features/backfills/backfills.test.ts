@@ -1,3 +1,4 @@
+import type { JobTimeList } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ServiceUnavailableError } from '@backstage/errors';
 import { AuthorizeResult } from '@backstage/plugin-permission-common';
 import { SCHEDULED_TIME_ANNOTATION } from '../../core/domain/argo/scheduledTime';
@@ -56,6 +57,38 @@ it('runs the times oldest first and one at a time, past a failure, and tells its
   expect(
     await test.get(`/workloads/embedded/demo/${backfill.times[1]?.run}`),
   ).toMatchObject({ external: { repair: { operation: 'RunNow', by: GRACE } } });
+});
+
+it('makes a job whole after failed and missed nights, also if its schedule has changed since', async () => {
+  const test = await setUpBackfills();
+  await test.pass(1, 24 * 60, 24 * 60);
+  const listMissing = async (): Promise<string[]> => {
+    const { items }: JobTimeList = await test.get(
+      '/jobs/embedded/demo/CronWorkflow/backup/times',
+    );
+    return items.flatMap(({ time, state }) =>
+      ['Missed', 'Failed'].includes(state) ? time : [],
+    );
+  };
+  const nights = ['2026-11-24T02:00:00Z', '2026-11-25T02:00:00Z'];
+  const backfill = async (key: string, first: 'Succeeded' | 'Failed') => {
+    const times = await listMissing();
+    await test.start(times, { key }).expect(200);
+    for (const index of times.keys()) {
+      await test.advance();
+      test.end(index === 0 ? first : 'Succeeded');
+      await test.pass(1, 1);
+    }
+    await test.advance();
+  };
+  expect(await listMissing()).toEqual(nights);
+  await backfill('first-key', 'Failed');
+  expect(await listMissing()).toEqual([nights[0]]);
+  test.putCron({ schedules: ['0 3 * * *'] });
+  await test.pass();
+  await backfill('second-key', 'Succeeded');
+  expect(await listMissing()).toEqual([]);
+  expect(await test.getJob()).not.toHaveProperty('missingCount');
 });
 
 it("writes the times with the offset of Argo's own last run", async () => {

@@ -25,6 +25,8 @@ const useStyles = makeStyles(theme => ({
     justifyContent: 'space-between',
     gap: theme.spacing(1),
     minHeight: 32,
+    padding: '2px 0',
+    fontSize: '0.875rem',
     borderTop: `1px solid ${theme.palette.divider}`,
     fontVariantNumeric: 'tabular-nums',
   },

@@ -14,7 +14,11 @@ import { MAX_TIMES, type TimeChoice } from './useTimeChoice';
 
 type Props = { choice: TimeChoice; timeZone: string };
 
-const FIELDS = { display: 'flex', gap: 16 };
+const FIELDS = {
+  display: 'grid',
+  gridTemplateColumns: 'repeat(auto-fit, minmax(180px, 1fr))',
+  gap: 16,
+};
 const LABEL = { display: 'flex', alignItems: 'center', gap: 4 };
 
 /** Lists the missing times or those of some days, to choose from. */

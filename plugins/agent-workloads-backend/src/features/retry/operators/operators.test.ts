@@ -640,3 +640,15 @@ describe.each([
     ]);
   });
 });
+
+it.each(['retry', 'run-again'])(
+  "warns in the preview of %s that the run counts toward the CronWorkflow's stopStrategy",
+  async operation => {
+    const { putCron, fail, call } = await setUp();
+    putCron({ stopStrategy: { expression: 'cronworkflow.failed >= 3' } });
+    const { body } = await call('grace', 'get', `${await fail()}/${operation}`);
+    expect(body.warnings).toEqual([
+      expect.stringContaining('when cronworkflow.failed >= 3'),
+    ]);
+  },
+);
