@@ -119,7 +119,9 @@ it('gives each run its time, and continues after a restart without repeating one
       concurrencyPolicy: 'Forbid',
       failedJobsHistoryLimit: 10,
       successfulJobsHistoryLimit: 10,
-      workflowSpec: workflow([{ name: 'main', ...shell(script) }]),
+      workflowSpec: workflow([{ name: 'main', ...shell(script) }], {
+        archiveLogs: false,
+      }),
     },
   });
   const first = await startBackend(path);

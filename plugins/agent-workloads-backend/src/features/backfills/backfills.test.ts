@@ -60,8 +60,8 @@ it('runs the times oldest first and one at a time, past a failure, and tells its
 });
 
 it('makes a job whole after failed and missed nights, also if its schedule has changed since', async () => {
-  const test = await setUpBackfills();
-  await test.pass(1, 24 * 60, 24 * 60);
+  const test = await setUpBackfills({ timezone: 'Etc/UTC' });
+  await test.pass(1, 24 * 60, 24 * 60, 20, 1);
   const listMissing = async (): Promise<string[]> => {
     const { items }: JobTimeList = await test.get(
       '/jobs/embedded/demo/CronWorkflow/backup/times',
