@@ -109,7 +109,12 @@ it('gives each run its time, and continues after a restart without repeating one
   const create = (at: string, body: object) =>
     admin.request({ method: 'POST', path: at, body });
   await create('/api/v1/namespaces', { metadata: { name: CRON.namespace } });
-  const script = `sleep 1; test {{workflow.scheduledTime}} != ${TIMES[1]}`;
+  // Only the failing step has a pod, because this cluster has no bucket for a log.
+  const when = `'{{workflow.scheduledTime}}' == '${TIMES[1]}'`;
+  const steps = [
+    [{ name: 'work', template: 'work' }],
+    [{ name: 'fail', template: 'fail', when }],
+  ];
   await create(`${ARGO}/cronworkflows`, {
     apiVersion: 'argoproj.io/v1alpha1',
     kind: 'CronWorkflow',
@@ -119,9 +124,11 @@ it('gives each run its time, and continues after a restart without repeating one
       concurrencyPolicy: 'Forbid',
       failedJobsHistoryLimit: 10,
       successfulJobsHistoryLimit: 10,
-      workflowSpec: workflow([{ name: 'main', ...shell(script) }], {
-        archiveLogs: false,
-      }),
+      workflowSpec: workflow([
+        { name: 'main', steps },
+        { name: 'work', suspend: { duration: '2' } },
+        { name: 'fail', ...shell('false') },
+      ]),
     },
   });
   const first = await startBackend(path);
