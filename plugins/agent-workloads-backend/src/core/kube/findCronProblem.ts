@@ -73,7 +73,10 @@ function findRefusal(
     },
   );
   if (missing)
-    return { message: `The ${missing.kind} ${missing.name} doesn't exist` };
+    return {
+      message: `The ${missing.kind} ${missing.name} doesn't exist`,
+      failsEveryRun: true,
+    };
   if (scheduleRefusal) return { message: scheduleRefusal };
   const message = findSubmissionError(cron);
   return message === undefined ? undefined : { message, isFromArgo: true };

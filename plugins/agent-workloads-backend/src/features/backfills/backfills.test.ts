@@ -59,6 +59,16 @@ it('runs the times oldest first and one at a time, past a failure, and tells its
   ).toMatchObject({ external: { repair: { operation: 'RunNow', by: GRACE } } });
 });
 
+it('counts a success as failed if every item of a loop failed', async () => {
+  const test = await setUpBackfills();
+  await test.start(DAYS.slice(0, 1)).expect(200);
+  await test.advance();
+  const item = { id: 'a', name: 'run.load(0:eu)', displayName: 'load(0:eu)' };
+  test.end('Succeeded', { a: { ...item, type: 'Pod', phase: 'Failed' } });
+  await test.advance();
+  expect(await test.listStates()).toEqual(['Failed']);
+});
+
 it('makes a job whole after failed and missed nights, also if its schedule has changed since', async () => {
   const test = await setUpBackfills({ timezone: 'Etc/UTC' });
   await test.pass(1, 24 * 60, 24 * 60, 20, 1);

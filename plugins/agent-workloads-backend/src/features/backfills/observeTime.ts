@@ -1,4 +1,10 @@
-import { isFinalPhase } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  isFinalPhase,
+  type NodeView,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { readNodes } from '../../core/domain/argo/nodes/nodes';
+import { describeFailedSteps } from '../../core/domain/job/describeFailedSteps';
+import { buildStepGraph } from '../../core/domain/run/buildStepGraph';
 import { MINUTE_MS } from '../../core/domain/time';
 import { getExternalWorkloadName } from '../../core/domain/workload/externalRun';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
@@ -26,8 +32,13 @@ export async function observeTime(
     const run = getExternalWorkloadName(workflow.metadata);
     const { finishedAt, phase } = workflow.status ?? {};
     if (!finishedAt) return { ...running, run };
-    const state = phase === 'Succeeded' ? 'Succeeded' : 'Failed';
-    return { ...running, run, state };
+    const reading = readNodes(workflow.status);
+    const steps = buildStepGraph({
+      workflowName: ref.name,
+      nodes: 'nodes' in reading ? reading.nodes : {},
+      plan: [],
+    });
+    return { ...running, run, state: toState(phase === 'Succeeded', steps) };
   }
   const { run: name, claimedAt = '', time, text } = running;
   if (!name)
@@ -37,10 +48,22 @@ export async function observeTime(
   // Argo has deleted the Workflow, but its workload has the result or is about to get it.
   const workload = await store.readWorkload({ namespace, name });
   if (workload && !isFinalPhase(workload.status?.phase)) return running;
-  const { phase } =
-    workload?.status ??
-    (await history.findByName({ cluster: store.name, namespace, name })) ??
-    {};
+  const record = await history.findByName({
+    cluster: store.name,
+    namespace,
+    name,
+  });
+  const { phase } = workload?.status ?? record ?? {};
   if (!isFinalPhase(phase)) return unknown;
-  return { ...running, state: phase === 'Completed' ? 'Succeeded' : 'Failed' };
+  return { ...running, state: toState(phase === 'Completed', record?.nodes) };
+}
+
+/** As for the job, a success in which every item of a loop failed is a failure. */
+function toState(
+  hasSucceeded: boolean,
+  steps: readonly NodeView[] = [],
+): BackfillTime['state'] {
+  return hasSucceeded && !describeFailedSteps(steps)?.isFailure
+    ? 'Succeeded'
+    : 'Failed';
 }

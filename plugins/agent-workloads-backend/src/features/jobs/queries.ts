@@ -216,11 +216,13 @@ async function resolveViewer(
 
 async function findRunRefusals(
   context: CallContext<JobServices>,
-  { resource, cron, error }: LiveCron,
+  { resource, cron, error, timing }: LiveCron,
 ): Promise<CronWorkflowView['refusals']> {
-  return error
-    ? { run: MALFORMED_JOB }
-    : findRunNowRefusals(context, resource, cron);
+  if (error) return { run: MALFORMED_JOB };
+  const refusals = await findRunNowRefusals(context, resource, cron);
+  return refusals && !refusals.run && timing?.refusal?.failsEveryRun
+    ? { run: timing.refusal.message }
+    : refusals;
 }
 
 async function requireJob(viewer: Viewer, ref: JobRef): Promise<LiveJob> {

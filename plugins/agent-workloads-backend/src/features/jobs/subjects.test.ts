@@ -152,6 +152,14 @@ describe('a scheduled job', () => {
   });
 });
 
+it("offers no run while a job's template is missing", async () => {
+  const workflowSpec = { workflowTemplateRef: { name: 'gone' } };
+  const job = await setUpNights({ workflowSpec });
+  expect((await job.get('/jobs')).items).toMatchObject([
+    { refusals: { run: "The WorkflowTemplate gone doesn't exist" } },
+  ]);
+});
+
 describe('a missed time', () => {
   it('is reported after 15 minutes, and outlives the next success', async () => {
     const job = await setUpNights();

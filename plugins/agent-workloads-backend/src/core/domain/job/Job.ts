@@ -23,7 +23,13 @@ export interface Job extends JobKey {
 /** When a job should start runs, and what is known to prevent that. */
 export interface JobTiming {
   pausedState?: 'Suspended' | 'Stopped';
-  refusal?: { message: string; isFromArgo?: boolean; isConfirmed?: boolean };
+  refusal?: {
+    message: string;
+    isFromArgo?: boolean;
+    isConfirmed?: boolean;
+    /** True if a run that somebody starts would fail too. */
+    failsEveryRun?: boolean;
+  };
   /** Absent if they aren't valid, or can't be computed. */
   schedules?: readonly CronSchedule[];
   uncheckedReason?: string;

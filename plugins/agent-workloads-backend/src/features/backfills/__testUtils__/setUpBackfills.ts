@@ -67,8 +67,8 @@ export async function setUpBackfills(spec: object = {}) {
     stop: (id: string, user = 'grace') =>
       call(user, 'post', `${CRON}/backfills/${id}/stop`).send(),
     /** Ends the last run, as Argo does. */
-    end(phase: 'Succeeded' | 'Failed' = 'Succeeded') {
-      const status = { phase, startedAt: now(), finishedAt: now() };
+    end(phase: 'Succeeded' | 'Failed' = 'Succeeded', nodes = {}) {
+      const status = { phase, nodes, startedAt: now(), finishedAt: now() };
       store.put({ ...getLast(), status });
     },
     /** The `{{workflow.scheduledTime}}` of every Workflow that was ever created. */
