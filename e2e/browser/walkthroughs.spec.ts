@@ -46,15 +46,14 @@ async function repairBackup(page: Page, docs: Walkthrough): Promise<void> {
     await expect(page.getByText(title)).toBeVisible({ timeout: 15_000 });
   }).toPass();
   await docs.select(title, page.getByRole('link'));
-  await expect(page).toHaveURL(/\/cron-workflows\//);
+  await expect(
+    page.getByText(docs.read(/It says `(.*?)`/)).first(),
+  ).toBeVisible();
   await page
-    .locator('a[href*="/embedded/team-platform/nightly-backup-"]')
+    .locator('a[href*="/cron-workflows/"]')
+    .filter({ hasText: docs.read(/the link `(.*?)`/) })
     .first()
     .click();
-  await expect(
-    page.getByText(docs.read(/log says `(.*?)`/)).first(),
-  ).toBeVisible();
-  await page.goBack();
   await docs.select('Run now');
   await docs.select('Run now', page.getByRole('dialog').getByRole('button'));
   await expect(page).not.toHaveURL(/\/cron-workflows\//);
