@@ -1,10 +1,8 @@
 import type { BackfillView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Link } from '@backstage/core-components';
-import { useApi } from '@backstage/core-plugin-api';
 import Button from '@material-ui/core/Button';
 import LinearProgress from '@material-ui/core/LinearProgress';
 import { useState } from 'react';
-import { agentWorkloadsApiRef } from '../../api';
 import { RowFacts } from '../../list/RowFacts';
 import { Await } from '../../shared/components/Await';
 import { ConfirmDialog } from '../../shared/components/ConfirmDialog';
@@ -15,16 +13,12 @@ import { RefText } from '../../shared/components/RefText';
 import { Section } from '../../shared/components/Section';
 import { RelativeTime } from '../../shared/components/Times';
 import { useLinks } from '../../shared/hooks/useLinks';
-import {
-  useInvalidate,
-  useInvalidateOnChange,
-} from '../../shared/hooks/useServerQuery';
 import { useText } from '../../shared/hooks/useText';
 import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
 import { TimeList } from './TimeList';
 import {
-  BACKFILL_QUERIES,
-  useLatestBackfill,
+  useFollowBackfill,
+  useStopBackfill,
   type CronRef,
 } from './useBackfills';
 
@@ -38,9 +32,7 @@ const STACK = { display: 'grid', gap: 8 };
 /** The CronWorkflow's active backfill, or one that has just ended. */
 export function BackfillProgress({ cron }: { cron: CronRef }) {
   const t = useText();
-  const query = useLatestBackfill(cron);
-  const states = query.data?.times.map(({ state }) => state);
-  useInvalidateOnChange(states?.join(), ...BACKFILL_QUERIES);
+  const query = useFollowBackfill(cron);
   if (query.data === undefined && !query.error) return null;
   return (
     <Await
@@ -131,10 +123,9 @@ function Progress(props: Props) {
 }
 
 function StopButton({ cron, backfill: { id } }: Props) {
-  const { cluster, namespace, name } = cron;
+  const { name } = cron;
   const t = useText();
-  const api = useApi(agentWorkloadsApiRef);
-  const invalidate = useInvalidate('backfill');
+  const stop = useStopBackfill(cron);
   const [isOpen, setIsOpen] = useState(false);
   const action = t('backfill.progress.stop');
   return (
@@ -147,13 +138,7 @@ function StopButton({ cron, backfill: { id } }: Props) {
           title={t('control.title', { action, name })}
           action={action}
           onConfirm={async () => {
-            await api.stopCronWorkflowBackfill({
-              cluster,
-              namespace,
-              name,
-              id,
-            });
-            invalidate();
+            await stop(id);
             setIsOpen(false);
           }}
           onClose={() => setIsOpen(false)}

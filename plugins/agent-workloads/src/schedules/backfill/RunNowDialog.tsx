@@ -1,23 +1,17 @@
 import type { JobView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { useApi } from '@backstage/core-plugin-api';
 import FormControlLabel from '@material-ui/core/FormControlLabel';
 import Radio from '@material-ui/core/Radio';
 import RadioGroup from '@material-ui/core/RadioGroup';
 import Skeleton from '@material-ui/lab/Skeleton';
-import { useState } from 'react';
-import { useLocation, useNavigate } from 'react-router-dom';
-import { agentWorkloadsApiRef } from '../../api';
 import { Await } from '../../shared/components/Await';
 import { ConfirmDialog } from '../../shared/components/ConfirmDialog';
 import { ErrorAlert } from '../../shared/components/ErrorAlert';
 import { Notice } from '../../shared/components/Notice';
-import { useLinks } from '../../shared/hooks/useLinks';
-import { useInvalidate } from '../../shared/hooks/useServerQuery';
 import { useText } from '../../shared/hooks/useText';
-import { newIdempotencyKey } from '../../shared/idempotencyKey';
 import { RunWarnings } from './RunWarnings';
 import { TimePicker } from './TimePicker';
 import { useLatestBackfill, useRunPreview, type CronRef } from './useBackfills';
+import { useStartRuns } from './useStartRuns';
 import { MAX_TIMES, useTimeChoice, type TimeChoice } from './useTimeChoice';
 
 export type RunnableCron = CronRef & Pick<JobView, 'refusals'>;
@@ -46,7 +40,7 @@ export function RunNowDialog(props: {
   });
   const { mode, chosen, recent } = choice;
   const latest = useLatestBackfill(cron).data;
-  const { runNow, backfill } = useStart(cron);
+  const { runNow, backfill } = useStartRuns(cron);
   const isBackfill = mode !== 'now';
   const isBlocked = isBackfill && Boolean(latest && !latest.finishedAt);
   const hasTimes = Boolean(recent.data ?? recent.error);
@@ -121,28 +115,4 @@ function ModeChoice(props: { choice: TimeChoice; mayRunNow: boolean }) {
       </RadioGroup>
     </>
   );
-}
-
-/** Both use one key for as long as the dialog is open, so that a second click starts nothing more. */
-function useStart({ cluster, namespace, name }: CronRef) {
-  const api = useApi(agentWorkloadsApiRef);
-  const links = useLinks();
-  const navigate = useNavigate();
-  const { pathname } = useLocation();
-  const invalidate = useInvalidate('backfill');
-  const [idempotencyKey] = useState(newIdempotencyKey);
-  const ref = { cluster, namespace, name };
-  return {
-    async runNow(): Promise<void> {
-      const run = await api.runCronWorkflow(ref, { idempotencyKey });
-      if (!run.workload) throw new Error(run.message);
-      navigate(links.workload({ ...ref, name: run.workload }));
-    },
-    async backfill(times: string[]): Promise<void> {
-      await api.backfillCronWorkflow(ref, { times }, { idempotencyKey });
-      invalidate();
-      const page = links.job({ ...ref, kind: 'CronWorkflow' });
-      if (page !== pathname) navigate(page);
-    },
-  };
 }

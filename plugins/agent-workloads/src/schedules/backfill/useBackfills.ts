@@ -2,7 +2,11 @@ import type {
   JobRef,
   ListJobTimesQuery,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { useApi } from '@backstage/core-plugin-api';
+import { agentWorkloadsApiRef } from '../../api';
 import {
+  useInvalidate,
+  useInvalidateOnChange,
   useLiveQuery,
   useServerQuery,
 } from '../../shared/hooks/useServerQuery';
@@ -10,12 +14,7 @@ import {
 export type CronRef = Omit<JobRef, 'kind'>;
 
 /** The queries that show a backfill's effects. */
-export const BACKFILL_QUERIES = [
-  'job',
-  'job times',
-  'cron workflow',
-  'runs',
-] as const;
+const BACKFILL_QUERIES = ['job', 'job times', 'cron workflow', 'runs'] as const;
 
 /** The latest backfill of a CronWorkflow, live. Null if it has none. */
 export function useLatestBackfill({ cluster, namespace, name }: CronRef) {
@@ -26,6 +25,23 @@ export function useLatestBackfill({ cluster, namespace, name }: CronRef) {
       (await api.listCronWorkflowBackfills(ref, options)).items[0] ?? null,
     { isWaiting: backfill => backfill !== null && !backfill.finishedAt },
   );
+}
+
+/** For the job's page, whose other parts reload when a time starts or ends. */
+export function useFollowBackfill(cron: CronRef) {
+  const query = useLatestBackfill(cron);
+  const states = query.data?.times.map(({ state }) => state);
+  useInvalidateOnChange(states?.join(), ...BACKFILL_QUERIES);
+  return query;
+}
+
+export function useStopBackfill({ cluster, namespace, name }: CronRef) {
+  const api = useApi(agentWorkloadsApiRef);
+  const invalidate = useInvalidate('backfill');
+  return async (id: string): Promise<void> => {
+    await api.stopCronWorkflowBackfill({ cluster, namespace, name, id });
+    invalidate();
+  };
 }
 
 export function useRunPreview({ cluster, namespace, name }: CronRef) {
