@@ -102,7 +102,7 @@ it('makes a job whole after failed and missed nights, also if its schedule has c
 });
 
 it("writes the times with the offset of Argo's own last run", async () => {
-  const { store, putCron, start, advance, listStarted } =
+  const { store, putCron, start, advance, end, listStarted } =
     await setUpBackfills();
   const lastScheduledTime = '2026-11-22T23:30:00Z';
   const timing = { schedules: ['30 0 * * *'], timezone: 'Europe/Berlin' };
@@ -119,7 +119,16 @@ it("writes the times with the offset of Argo's own last run", async () => {
   } as never);
   await start(['2026-10-01T22:30:00Z']).expect(200);
   await advance();
-  expect(listStarted()).toEqual(['2026-10-02T00:30:00+02:00']);
+  end();
+  await advance();
+  // Argo's own run is gone by the time of the next backfill.
+  putCron(timing, { lastScheduledTime: '2026-11-21T23:30:00Z' });
+  await start(['2026-11-01T23:30:00Z'], { key: 'second-key' }).expect(200);
+  await advance();
+  expect(listStarted()).toEqual([
+    '2026-10-02T00:30:00+02:00',
+    '2026-11-02T00:30:00+01:00',
+  ]);
 });
 
 describe('a request', () => {

@@ -79,7 +79,11 @@ async function prepareBackfill(
   const { restores } = services.execution;
   await restores.detectRestore(store.name);
   const timeZone = String(cron.spec?.timezone ?? '') || undefined;
-  const sample = await readLastScheduledText(request);
+  // An earlier backfill's runs may have pushed Argo's own out of its history.
+  const sample =
+    (await readLastScheduledText(request)) ??
+    (await services.backfills.listLatest(store.clusterUid, uid, 1))[0]?.times[0]
+      ?.text;
   return {
     id,
     cron: { namespace, name, uid },

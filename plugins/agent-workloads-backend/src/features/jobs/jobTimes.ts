@@ -5,13 +5,14 @@ import {
   type ListJobTimesQuery,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError } from '@backstage/errors';
+import type { CronSchedule } from '../../core/domain/argo/parseCronSchedule';
 import type { JobKey } from '../../core/domain/job/Job';
 import {
   getKnownSchedules,
   keepsTimes,
   listTimesBetween,
 } from '../../core/domain/job/ownTimes';
-import { MISSING_MS } from '../../core/domain/job/subjects';
+import { MISSING_MS, type SubjectResult } from '../../core/domain/job/subjects';
 import { findLatestMs, toKubeTimestamp } from '../../core/domain/time';
 import { computeStanding } from '../../core/domain/workload/standing';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
@@ -61,12 +62,16 @@ export async function listTimes(
       ]
     : [];
   const items = new Map<string, JobTime>(
-    times.map(toText).map(time => [time, { time, state: 'NoRun' }]),
+    omitEarlierSchedule(times.map(toText), results, schedules).map(time => [
+      time,
+      { time, state: 'NoRun' },
+    ]),
   );
   for (const { subject: time, state, run, dismissedBy } of results)
     items.set(time, { time, state, run, dismissedBy });
   for (const [time, run] of listRunningTimes(job))
-    if (items.has(time)) items.set(time, { time, state: 'Running', run });
+    if (items.has(time) || times.includes(Date.parse(time)))
+      items.set(time, { time, state: 'Running', run });
   return {
     items: [...items.values()].sort((a, b) => a.time.localeCompare(b.time)),
     problem:
@@ -102,6 +107,24 @@ export function listRunningTimes({ workloads }: LiveJob): Map<string, string> {
         : [],
     ),
   );
+}
+
+/** A day that has results at other times had another schedule. With today's times too, a backfill would run it twice. */
+function omitEarlierSchedule(
+  times: readonly string[],
+  results: readonly SubjectResult[],
+  schedules: readonly CronSchedule[] = [],
+): readonly string[] {
+  const [first] = schedules;
+  const current = new Set(times);
+  const others = results.filter(({ subject }) => !current.has(subject));
+  if (!first || !('schedule' in first) || others.length === 0) return times;
+  const { format } = new Intl.DateTimeFormat('en', {
+    timeZone: first.timeZone ?? 'UTC',
+  });
+  const toDay = (time: string) => format(Date.parse(time));
+  const days = new Set(others.map(({ subject }) => toDay(subject)));
+  return times.filter(time => !days.has(toDay(time)));
 }
 
 function readRange(

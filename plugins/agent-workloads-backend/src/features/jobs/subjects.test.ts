@@ -81,11 +81,33 @@ describe('a scheduled job', () => {
       '27 Missed',
     ]);
     const states = [];
-    for (const day of [25, 26, 27]) {
-      await job.submit(`backfill-${day}`, night(day), 'Succeeded');
+    for (const [day, phase] of [
+      [25, 'Succeeded'],
+      [26, 'Succeeded'],
+      [27, 'Running'],
+      [27, 'Succeeded'],
+    ] as const) {
+      await job.submit(`backfill-${day}`, night(day), phase);
       states.push(await job.summarize());
     }
-    expect(states).toEqual(['Overdue 2', 'Overdue 1', 'Healthy 0']);
+    expect(states).toEqual([
+      'Overdue 2',
+      'Overdue 1',
+      'NoResult 1',
+      'Healthy 0',
+    ]);
+  });
+
+  it('lists no day twice after its schedule was moved', async () => {
+    const job = await setUpNights();
+    await job.schedule(24, SUCCEEDED);
+    await job.schedule(25, FAILED);
+    job.put({}, { schedules: ['0 1 * * *'] });
+    expect(await job.listStates('?from=2026-11-23T00:00:00Z')).toEqual([
+      '23 NoRun',
+      '24 Succeeded',
+      '25 Failed',
+    ]);
   });
 
   it("isn't repaired by another day's success, or by a plain Run now", async () => {

@@ -195,6 +195,8 @@ export const NAMESPACE_RULES: Record<string, NamespaceRule> = {
   listCronWorkflowBackfills: CRON_WORKFLOW,
   stopCronWorkflowBackfill: CRON_WORKFLOW,
   getJob: CRON_WORKFLOW,
+  listJobTimes: CRON_WORKFLOW,
+  dismissJobFailures: CRON_WORKFLOW,
   getCronWorkflow: CRON_WORKFLOW,
   createSchedule: LAUNCH,
   getSchedule: {

@@ -27,7 +27,7 @@ export const backfillMessages = {
   alreadyActive:
     'This job already has an active backfill. Wait for it, or stop it on the job’s page.',
   waits: 'Another run is active, so the backfill waits for it.',
-  onlyBackfill: '{{reason}}. You can start a backfill, which waits for it.',
+  onlyBackfill: '{{reason}}. A backfill waits for it.',
   sameRuns:
     'This job doesn’t use its scheduled time, so every run would do the same.',
   Forbid:

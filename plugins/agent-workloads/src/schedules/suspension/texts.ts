@@ -2,7 +2,7 @@ export const suspensionMessages = {
   by: 'Suspended by {{user}}.',
   effect: {
     suspend:
-      'Argo starts no scheduled runs until somebody resumes it. Active runs continue, and nobody is notified of the times that it skips.',
+      'Argo starts no scheduled runs until somebody resumes it. Nobody is notified of the times that it skips. Active runs and a backfill continue, unless you stop them.',
     resume: 'Argo starts runs again from the next scheduled time.',
   },
   startsMissed:

@@ -77,7 +77,7 @@ function assessRuns(job: Job, now: Date): JobHealth {
   if (timing?.uncheckedReason)
     return { state: 'NotChecked', message: timing.uncheckedReason };
   if (lacksLatestTime(job))
-    return { state: 'NoResult', message: 'Its latest time had no run' };
+    return { state: 'NoResult', message: 'Its latest time has no result' };
   if (otherAt > succeededAt)
     return { state: 'NoResult', message: "Its last run didn't succeed" };
   if (!succeededAt) return { state: 'NoResult' };
@@ -102,12 +102,12 @@ function describeUnrepaired(job: Job): JobHealth {
   };
 }
 
-/** True if a time was skipped without an alert, as by `Forbid`, and no later one has a run. */
+/** True if its latest time was missed and isn't overdue, as after a skip by `Forbid` or during its backfill. */
 function lacksLatestTime(job: Job): boolean {
-  const { missing, results } = job.record;
+  const { latest = '' } = job.record.missing ?? {};
   return (
     countMissing(job) > 0 &&
-    (missing?.latest ?? '') > (results.latestTime ?? '') &&
-    job.runs.length === 0
+    latest > (job.record.results.latestTime ?? '') &&
+    job.runs.every(({ scheduledTime = '' }) => scheduledTime <= latest)
   );
 }
