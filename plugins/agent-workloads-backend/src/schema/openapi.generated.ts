@@ -15837,9 +15837,10 @@ export const spec = {
                     "Running",
                     "Succeeded",
                     "Failed",
+                    "Skipped",
                     "Unknown"
                   ],
-                  "description": "How the backfill's run for this time ended. `Unknown` means that it may have run, but no result was recorded. It isn't started again."
+                  "description": "How the backfill's run for this time ended. `Skipped` means that another run succeeded for it, or somebody dismissed it, while it waited. `Unknown` means that it may have run, but no result was recorded. It isn't started again."
                 },
                 "run": {
                   "type": "string",

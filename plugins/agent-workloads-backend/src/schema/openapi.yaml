@@ -4320,7 +4320,7 @@ components:
             required: [time, state]
             properties:
               time: { type: string, format: date-time, description: 'The scheduled time, in UTC.' }
-              state: { type: string, enum: [NotStarted, Running, Succeeded, Failed, Unknown], description: "How the backfill's run for this time ended. `Unknown` means that it may have run, but no result was recorded. It isn't started again." }
+              state: { type: string, enum: [NotStarted, Running, Succeeded, Failed, Skipped, Unknown], description: "How the backfill's run for this time ended. `Skipped` means that another run succeeded for it, or somebody dismissed it, while it waited. `Unknown` means that it may have run, but no result was recorded. It isn't started again." }
               run: { type: string, description: The name of the run's workload. }
     BackfillList:
       type: object

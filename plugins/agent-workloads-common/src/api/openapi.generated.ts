@@ -5632,10 +5632,10 @@ export interface components {
                  */
                 time: string;
                 /**
-                 * @description How the backfill's run for this time ended. `Unknown` means that it may have run, but no result was recorded. It isn't started again.
+                 * @description How the backfill's run for this time ended. `Skipped` means that another run succeeded for it, or somebody dismissed it, while it waited. `Unknown` means that it may have run, but no result was recorded. It isn't started again.
                  * @enum {string}
                  */
-                state: "NotStarted" | "Running" | "Succeeded" | "Failed" | "Unknown";
+                state: "NotStarted" | "Running" | "Succeeded" | "Failed" | "Skipped" | "Unknown";
                 /** @description The name of the run's workload. */
                 run?: string;
             }[];

@@ -33,6 +33,7 @@ export const RunAgainSection = (
   const copy = useCopyLink(workload, attempt);
   if (!external || !view || !isFinalPhase(view.phase)) return null;
   const { workflowName, workflowDeleted, instanceID, activeRun } = external;
+  const { cronWorkflow } = external;
   const hasFailed = hasFailedByItself(workload, view);
   const refusals =
     isRepairable(workload) && attempt === workload.attempt && !workflowDeleted
@@ -77,6 +78,19 @@ export const RunAgainSection = (
             {t('control.copy')}
           </ButtonLink>
         </div>
+      )}
+      {workflowDeleted && cronWorkflow && workload.scheduledTime && (
+        <Link
+          to={links.job({
+            cluster,
+            namespace,
+            kind: 'CronWorkflow',
+            name: cronWorkflow,
+          })}
+          underline="always"
+        >
+          {t('control.outside.backfill')}
+        </Link>
       )}
       {activeRun && (
         <Link

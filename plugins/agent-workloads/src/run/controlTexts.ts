@@ -60,6 +60,7 @@ export const controlMessages = {
     neither: 'You can’t retry this run or run it again here. {{reason}}.',
     resubmit:
       'To create a new run with the same values, run this against the cluster {{cluster}}:',
+    backfill: 'Run this time again from the job’s page',
     title: 'Run it again',
     refused: 'You can’t launch this run from Backstage. {{reason}}',
     retry:

@@ -131,7 +131,11 @@ function JobContent(props: { jobRef: JobRef; schedule?: ScheduleView }) {
       {schedule && <ScheduleDifferences schedule={schedule} />}
       {runnable && <BackfillProgress cron={runnable} />}
       {job &&
-        (isTemplate ? <UnrepairedRuns job={job} /> : <JobTimes job={job} />)}
+        (isTemplate ? (
+          <UnrepairedRuns job={job} scope={scope} />
+        ) : (
+          <JobTimes job={job} />
+        ))}
       <JobRuns scope={scope}>
         {job?.isExcluded && job.state !== 'NotChecked' && (
           <Muted>{t('schedule.cron.one.excluded')}</Muted>

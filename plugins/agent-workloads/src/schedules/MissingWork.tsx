@@ -1,6 +1,8 @@
 import type {
   JobTime,
   JobView,
+  ListWorkloadsQuery,
+  WorkloadSummary,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Link } from '@backstage/core-components';
 import type { ReactNode } from 'react';
@@ -12,9 +14,11 @@ import { useTimeFormat } from '../shared/hooks/useTimeFormat';
 import type { MissingItem } from './DismissDialog';
 import { formatMissing } from './formatMissing';
 import { MissingActions } from './MissingActions';
+import { usePagedRuns } from './useSchedules';
 import { useZoneFormat } from './useZoneFormat';
 
 const SHOWN_ITEMS = 5;
+const MAX_VALUES_LENGTH = 200;
 
 /** The notice of a job's missing times, which come oldest first. */
 export function MissingTimes(props: {
@@ -36,17 +40,32 @@ export function MissingTimes(props: {
 }
 
 /** The notice of a template's failed runs that nothing has repaired. Renders nothing if there are none. */
-export function UnrepairedRuns({ job }: { job: JobView }) {
+export function UnrepairedRuns(props: {
+  job: JobView;
+  scope: ListWorkloadsQuery;
+}) {
+  const { job, scope } = props;
+  const failed = usePagedRuns(scope, undefined, true).data?.items;
   const timeFormat = useTimeFormat();
   const { unrepairedRuns = [], missingCount = unrepairedRuns.length } = job;
   if (unrepairedRuns.length === 0) return null;
   const items = unrepairedRuns.map(({ name, finishedAt }) => ({
     id: name,
-    title: name,
+    title: formatValues(failed?.find(run => run.name === name)) || name,
     detail: timeFormat.moment(finishedAt, Date.now()),
     run: name,
   }));
   return <MissingNotice job={job} items={items} count={missingCount} />;
+}
+
+/** What a run without a schedule was for. */
+function formatValues(run: WorkloadSummary | undefined): string {
+  const text = (run?.parameters ?? [])
+    .map(({ name, value = '' }) => `${name}: ${value}`)
+    .join(', ');
+  return text.length > MAX_VALUES_LENGTH
+    ? `${text.slice(0, MAX_VALUES_LENGTH)}…`
+    : text;
 }
 
 function MissingNotice(props: {

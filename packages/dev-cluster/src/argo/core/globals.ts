@@ -12,6 +12,8 @@ import { GlobalParameterError } from './Operation';
 import type { Facts, Operation } from './Operation';
 import { readConfigMap } from './processInputs';
 
+const SCHEDULED_TIME_TAG = /\{\{\s*workflow\.scheduledTime\s*\}\}/g;
+
 /** Values of `{{workflow.…}}`. */
 export function globalParameters(
   workflow: Workflow,
@@ -43,7 +45,10 @@ export function globalParameters(
   addEntries(globals, 'workflow.annotations', metadata.annotations);
   const parameters = (spec.arguments?.parameters ?? []).map(parameter => ({
     ...parameter,
-    value: globalValue(parameter, facts),
+    value: globalValue(parameter, facts).replace(
+      SCHEDULED_TIME_TAG,
+      tag => scheduledTime ?? tag,
+    ),
   }));
   for (const { name, value } of parameters) {
     globals[`workflow.parameters.${name}`] = value;

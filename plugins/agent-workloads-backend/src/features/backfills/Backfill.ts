@@ -20,6 +20,8 @@ export interface Backfill {
   restoredAt?: string;
   /** Oldest first. At most one is `Running`. */
   times: BackfillTime[];
+  /** The times that were dismissed already when it was started. */
+  dismissed?: string[];
   /** Why the next time hasn't started yet. */
   delay?: string;
   /** Set if no further time may start. */

@@ -69,6 +69,34 @@ it('counts a success as failed if every item of a loop failed', async () => {
   expect(await test.listStates()).toEqual(['Failed']);
 });
 
+it('skips a time that a colleague repairs or dismisses while it waits', async () => {
+  const test = await setUpBackfills();
+  const [first, repaired, dismissed] = DAYS;
+  test.putRun('failed', { phase: 'Failed', scheduledTime: dismissed });
+  await test.pass();
+  await test.start(DAYS).expect(200);
+  await test.advance();
+  test.end();
+  test.putRun('retry', { scheduledTime: repaired });
+  await test.pass();
+  await test.advance();
+  expect((await test.read()).message).toContain('already has an active run');
+  test.putRun('retry', { phase: 'Succeeded', scheduledTime: repaired });
+  await test.pass();
+  await test.api.services.jobs.dismiss(
+    test.store.clusterUid,
+    { namespace: 'demo', kind: 'CronWorkflow', name: 'backup' },
+    { values: [`${dismissed}`], by: GRACE },
+    test.api.clock.now(),
+  );
+  await test.advance();
+  await test.advance();
+  expect(test.listStarted()).toEqual([first]);
+  expect(test.listNotices()).toEqual([
+    expect.stringContaining('1 succeeded, 0 failed, 2 skipped'),
+  ]);
+});
+
 it('makes a job whole after failed and missed nights, also if its schedule has changed since', async () => {
   const test = await setUpBackfills({ timezone: 'Etc/UTC' });
   await test.pass(1, 24 * 60, 24 * 60, 20, 1);

@@ -13,6 +13,7 @@ export function buildBackfillNotification(
     `${count('Succeeded')} succeeded`,
     `${count('Failed')} failed`,
     count('Unknown') > 0 && `${count('Unknown')} with an unknown outcome`,
+    count('Skipped') > 0 && `${count('Skipped')} skipped`,
     count('NotStarted') > 0 && `${count('NotStarted')} not started`,
   ].filter(Boolean);
   const total = times.length === 1 ? '1 time' : `${times.length} times`;

@@ -13,6 +13,7 @@ import { computeDigest } from '../../core/domain/digest';
 import { isOwnTime } from '../../core/domain/job/ownTimes';
 import { toKubeTimestamp } from '../../core/domain/time';
 import { buildSubmittedWorkflow } from '../../core/domain/workload/repairs/buildNewWorkflow';
+import { listDismissedTimes } from './findOtherWork';
 import { listRecordedTimes } from '../jobs';
 import { readCronTiming } from '../../core/kube/findCronProblem';
 import { authorizeCronRun, toRepairTarget, type CronRequest } from '../retry';
@@ -90,6 +91,7 @@ async function prepareBackfill(
     timeZone,
     startedBy: by,
     createdAt: now.toISOString(),
+    dismissed: await listDismissedTimes(services, store, cron.metadata),
     restoredAt: await restores.restoredAt(store.clusterUid),
     times: timesMs.map(ms => ({
       time: toKubeTimestamp(new Date(ms)),

@@ -11,6 +11,7 @@ export type BackfillCoreServices = RepairServices &
     | 'execution'
     | 'history'
     | 'jobs'
+    | 'liveWorkloads'
     | 'members'
     | 'namespacePermissions'
     | 'notifications'

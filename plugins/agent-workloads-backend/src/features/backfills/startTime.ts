@@ -15,6 +15,7 @@ import {
 } from './Backfill';
 import { buildBackfillWorkflow } from './buildBackfillWorkflow';
 import { checkStarter } from './checkStarter';
+import { findOtherWork } from './findOtherWork';
 import type { BackfillServices } from './services';
 
 /** A refusal ends the backfill, and a delay passes by itself. */
@@ -46,6 +47,25 @@ export async function startTime(
   const place = { store, connection, cron, by: backfill.startedBy };
   const obstacle = await findInterruption(services, place, backfill, workflow);
   if (obstacle) return obstacle;
+  const { activeRun, isSettled } = await findOtherWork(
+    services,
+    store,
+    backfill,
+    next.time,
+  );
+  // After a lost answer, the active run is the backfill's own.
+  if (activeRun && !(await store.readWorkflow(workflow.metadata)))
+    return {
+      delay: `The next time already has an active run, so the backfill waits for ${activeRun}`,
+    };
+  if (isSettled && !(await store.readWorkflow(workflow.metadata))) {
+    await services.backfills.update(backfill.id, current => ({
+      ...withTime(current, { ...next, state: 'Skipped' }),
+      delay: undefined,
+    }));
+    services.backfills.announce();
+    return undefined;
+  }
   const request = await checkStarter(services, place, workflow);
   if (request instanceof Error) return toObstacle(place, request);
   return submitTime(services, request, { backfill, next, workflow });

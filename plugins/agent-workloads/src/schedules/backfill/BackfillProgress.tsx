@@ -26,7 +26,13 @@ type Props = { cron: CronRef; backfill: BackfillView };
 
 /** An ended backfill stays on the page for a day. */
 const SHOWN_MS = 24 * 3_600_000;
-const COUNTED = ['Succeeded', 'Failed', 'Unknown', 'NotStarted'] as const;
+const COUNTED = [
+  'Succeeded',
+  'Failed',
+  'Unknown',
+  'Skipped',
+  'NotStarted',
+] as const;
 const STACK = { display: 'grid', gap: 8 };
 
 /** The CronWorkflow's active backfill, or one that has just ended. */

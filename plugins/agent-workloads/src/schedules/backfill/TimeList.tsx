@@ -14,6 +14,7 @@ type Time = JobTime | BackfillView['times'][number];
 const TONES: Record<Time['state'], Tone> = {
   ...TIME_TONES,
   NotStarted: 'idle',
+  Skipped: 'idle',
   Unknown: 'blocked',
 };
 

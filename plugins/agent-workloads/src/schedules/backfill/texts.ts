@@ -46,6 +46,7 @@ export const backfillMessages = {
     Dismissed: 'Dismissed',
     NoRun: 'No run',
     NotStarted: 'Not started',
+    Skipped: 'Repaired or dismissed meanwhile',
     Unknown: 'Outcome unknown',
   },
   progress: {
@@ -60,6 +61,7 @@ export const backfillMessages = {
       Succeeded: '{{number}} succeeded',
       Failed: '{{number}} failed',
       Unknown: '{{number}} with an unknown outcome',
+      Skipped: '{{number}} skipped',
       NotStarted: '{{number}} not started',
     },
     active: 'Running for {{time}}',

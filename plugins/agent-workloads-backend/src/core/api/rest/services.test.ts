@@ -48,6 +48,9 @@ const BODIES: Record<string, object> = {
   runAgain: { attempt: 1, specDigest: 'sha256:1' },
   stopRun: { attempt: 1, strategy: 'Stop' },
   decideGate: { decision: 'approve', evidenceDigest: GATE.evidenceDigest },
+  dismissJobFailures: { times: ['2026-11-23T06:00:00Z'] },
+  backfillCronWorkflow: { times: ['2026-11-23T06:00:00Z'] },
+  setCronWorkflowSuspension: { suspend: true },
   createSchedule: { launch: LAUNCH, timing: TIMING },
   changeSchedule: { generation: 1, timing: TIMING },
   deleteSchedule: {},
@@ -86,7 +89,8 @@ it.each(ROUTES)(
       namespace: 'demo',
       name: 'competitors',
       nodeId: GATE.nodeId,
-      id: '1',
+      kind: 'CronWorkflow',
+      id: id === 'stopCronWorkflowBackfill' ? '1'.repeat(32) : '1',
       action: 'stop',
     };
     const url = path.replace(/\{(\w+)\}/g, (_, name) => place[name] ?? '');
