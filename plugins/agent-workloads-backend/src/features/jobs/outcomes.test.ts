@@ -53,7 +53,7 @@ describe('overdue', () => {
     const { state, message } = await getJob();
     expect(state).toBe('Overdue');
     expect(message).toMatch(
-      /^It has started no run (since 2026-11-24 12:00|for [-\d]+ 1[28]:00) UTC/,
+      /^It has started no run (since 2026-11-24 12:00 UTC|for [-\d]+ (1[28]:00 UTC|13:00 Europe\/Berlin))/,
     );
     expect(listSent()).toEqual([`Overdue: backup in demo. ${message}.`]);
   });

@@ -218,6 +218,17 @@ describe('a missed time', () => {
     );
   });
 
+  it.each([{ suspend: true }, { schedules: ['0 4 * * *'] }])(
+    'stays one if the job gets %j right after it',
+    async changes => {
+      const job = await setUpNights();
+      await job.pass(3);
+      job.put({}, changes);
+      await job.pass();
+      expect(await job.listStates()).toEqual(['24 Missed']);
+    },
+  );
+
   it("isn't one whose run takes long, or ended while the backend was down", async () => {
     const job = await setUpNights();
     const name = await job.schedule(24, {});

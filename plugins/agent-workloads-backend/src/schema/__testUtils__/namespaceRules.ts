@@ -196,7 +196,12 @@ export const NAMESPACE_RULES: Record<string, NamespaceRule> = {
   stopCronWorkflowBackfill: CRON_WORKFLOW,
   getJob: CRON_WORKFLOW,
   listJobTimes: CRON_WORKFLOW,
-  dismissJobFailures: CRON_WORKFLOW,
+  dismissJobFailures: {
+    ...CRON_WORKFLOW,
+    'read-only': 409,
+    'without its RoleBinding': 503,
+    'being deleted': 409,
+  },
   getCronWorkflow: CRON_WORKFLOW,
   createSchedule: LAUNCH,
   getSchedule: {

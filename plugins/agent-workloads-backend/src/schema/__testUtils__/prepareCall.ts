@@ -20,6 +20,11 @@ export async function prepareCall(
 ): Promise<Call> {
   if (id === 'backfillCronWorkflow')
     return { path: { name: 'backup' }, body: { times: [PAST_TIME] } };
+  if (id === 'dismissJobFailures')
+    return {
+      path: { kind: 'CronWorkflow', name: 'backup' },
+      body: { times: [PAST_TIME] },
+    };
   if (id === 'stopCronWorkflowBackfill')
     return { path: { name: 'backup', id: await addBackfill(portal, 'demo') } };
   if (id === 'setCronWorkflowSuspension')

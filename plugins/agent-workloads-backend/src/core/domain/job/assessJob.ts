@@ -79,7 +79,12 @@ function assessRuns(job: Job, now: Date): JobHealth {
   if (lacksLatestTime(job))
     return { state: 'NoResult', message: 'Its latest time has no result' };
   if (otherAt > succeededAt)
-    return { state: 'NoResult', message: "Its last run didn't succeed" };
+    return {
+      state: 'NoResult',
+      message: record.results.latestTime
+        ? 'Its latest time was stopped, rejected or dismissed'
+        : "Its last run didn't succeed",
+    };
   if (!succeededAt) return { state: 'NoResult' };
   const { text: message, run } = record.results.failedSteps ?? {};
   return { state: 'Healthy', ...(message && { message, run }) };

@@ -1,4 +1,5 @@
-import { findLatestMs, HOUR_MS, toKubeTimestamp } from '../time';
+import { formatScheduledTime } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { findLatestMs, HOUR_MS } from '../time';
 import {
   toRunSubject,
   type ActiveRun,
@@ -86,7 +87,9 @@ export function findStartProblem(
   if (rule === 'overdue')
     return {
       missedAtMs,
-      ...overdue(`It has started no run since ${format(sinceMs)}. ${advice}`),
+      ...overdue(
+        `It has started no run since ${format(timing, sinceMs)}. ${advice}`,
+      ),
     };
   // Argo records no time that it skips, so an extra run since then is the only sign.
   const wasSkipped =
@@ -94,7 +97,7 @@ export function findStartProblem(
   return {
     missedAtMs,
     ...overdue(
-      `It has started no run for ${format(missedAtMs)}. ${
+      `It has started no run for ${format(timing, missedAtMs)}. ${
         wasSkipped ? SKIPPED : advice
       }`,
     ),
@@ -138,7 +141,13 @@ function mustNotMiss(timing: JobTiming, timeMs: number): boolean {
   );
 }
 
-function format(timeMs: number): string {
-  const text = toKubeTimestamp(new Date(timeMs));
-  return `${text.slice(0, 16).replace('T', ' ')} UTC`;
+/** As the pages show it, because UTC can have another date. */
+function format({ schedules = [] }: JobTiming, timeMs: number): string {
+  const [first] = schedules;
+  return (
+    formatScheduledTime({
+      scheduledTime: new Date(timeMs).toISOString(),
+      timeZone: first && 'schedule' in first ? first.timeZone : undefined,
+    }) ?? ''
+  );
 }

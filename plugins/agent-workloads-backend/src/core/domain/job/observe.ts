@@ -1,4 +1,5 @@
-import { findLatestMs, toKubeTimestamp } from '../time';
+import type { CronSchedule } from '../argo/parseCronSchedule';
+import { findLatestMs, MINUTE_MS, toKubeTimestamp } from '../time';
 import { observeTiming } from './findStartProblem';
 import type { JobRecord, JobTiming } from './Job';
 import { findFirstTime, getAllowanceMs } from './missedTimes';
@@ -18,6 +19,9 @@ export function observe(
 ): { observed: Observed; due: string[] } {
   const observed = observeTiming(timing, record, now);
   const { counted, due } = observeDueTimes(timing, record, now);
+  const before = record.observed?.counted;
+  if (before && before.schedules !== counted.schedules)
+    due.push(...listPendingTimes(before, now));
   const isSame = JSON.stringify(counted) === JSON.stringify(observed.counted);
   return { observed: isSame ? observed : { ...observed, counted }, due };
 }
@@ -55,6 +59,25 @@ function observeDueTimes(
   ]);
   return {
     counted: { schedules: text, untilMs },
-    due: times.map(time => toKubeTimestamp(new Date(time))),
+    due: times.map(toText),
   };
+}
+
+/** The times that were still within their allowance when the job was suspended or got another schedule. */
+function listPendingTimes(
+  { schedules: text, untilMs }: Counted,
+  now: Date,
+): string[] {
+  if (untilMs === undefined) return [];
+  const schedules: CronSchedule[] = JSON.parse(text);
+  // The change is up to a minute old.
+  const changedMs = now.getTime() - MINUTE_MS;
+  const afterMs = Math.max(untilMs, changedMs - getAllowanceMs(schedules));
+  return keepsTimes({ schedules })
+    ? listTimesBetween(schedules, [afterMs, changedMs]).map(toText)
+    : [];
+}
+
+function toText(timeMs: number): string {
+  return toKubeTimestamp(new Date(timeMs));
 }

@@ -7,7 +7,9 @@ import {
 import { MeterProvider } from '@opentelemetry/sdk-metrics';
 import { parse } from 'yaml';
 import { watchUsage } from '../../../features/cost/watchUsage';
+import { JobCheckStatus } from '../../../features/jobs/JobCheckStatus';
 import { launched, waitingCluster } from '../../../testUtils/reconcilerHarness';
+import { systemClock } from '../../runtime/Clock';
 import { Metrics } from './Metrics';
 
 const read = (name: string) =>
@@ -59,6 +61,12 @@ it('exports each metric for which the shipped dashboard and alerts ask', async (
     { store, now: () => new Date(), timeZone: 'UTC' },
     provider.getMeter('test'),
   );
+  const checks = new JobCheckStatus(
+    'embedded',
+    systemClock,
+    provider.getMeter('test'),
+  );
+  checks.setStates([{ namespace: 'demo', state: 'Failing' }]);
   await cluster.decide();
   await cluster.settle();
   cluster.argo('succeeded');
@@ -68,6 +76,7 @@ it('exports each metric for which the shipped dashboard and alerts ask', async (
   expect(text).toMatch(
     /^agent_workloads_month_cost_usd.*pipeline="a".* 0\.3$/m,
   );
+  expect(text).toMatch(/^agent_workloads_jobs\{.*state="Failing".* 1$/m);
   const served = text.match(/^\w+/gm) ?? [];
   // The OpenTelemetry Collector adds the unit. Prometheus 3 can keep the names as they are.
   const withUnits = served.map(name =>
