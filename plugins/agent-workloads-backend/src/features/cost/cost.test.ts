@@ -25,6 +25,8 @@ import { UsageStore } from '../../core/storage/usage/UsageStore';
 import { migrate } from '../../core/storage/history/migrate';
 import { backUp } from '../../core/storage/restore/__testUtils__/restorableDatabase';
 import { aWorkload } from '../../testUtils/aWorkload';
+import { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
+import { initBudgets } from '../budgets/feature';
 import { until } from '../../testUtils/until';
 
 const PIPELINE = {
@@ -287,7 +289,7 @@ describe.each(databases.eachSupportedId())('after a restore, on %p', id => {
     const db = await databases.init(id);
     await migrate(db);
     const run = await start('review', 'PolicyThenManual', db);
-    const { store, services, extensions, ports } = run;
+    const { store, services, ports } = run;
     const { restores } = services.execution;
     await restores.detectRestore(store.name);
     const restore = await backUp(db);
@@ -315,6 +317,8 @@ describe.each(databases.eachSupportedId())('after a restore, on %p', id => {
       };
       expect(await tryToStart()).toContain('is being counted again');
       const woken: unknown[] = [];
+      const extensions = new ExtensionRegistry();
+      initBudgets(services, extensions);
       const controller = extensions.clusterControllers[0]?.(store, one =>
         woken.push(one),
       );
