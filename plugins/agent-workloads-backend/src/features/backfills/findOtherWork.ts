@@ -1,5 +1,6 @@
 import { hasRunEnded } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { SubjectResult } from '../../core/domain/job/subjects';
+import { computeStanding } from '../../core/domain/workload/standing';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import type { Backfill } from './Backfill';
 import type { BackfillServices } from './services';
@@ -22,7 +23,7 @@ export async function findOtherWork(
         live.resource.namespace === cron.namespace &&
         live.trigger?.cronWorkflow === cron.name,
     );
-  const active = runs.find(live => !hasRunEnded(live));
+  const active = runs.find(live => !hasRunEnded(computeStanding(live.status)));
   if (active) return { activeRun: active.resource.name };
   const isNew = (at = '') => Date.parse(at) > Date.parse(createdAt);
   const [result] = await listResults(services, store, cron, time);
