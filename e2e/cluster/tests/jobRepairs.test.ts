@@ -101,13 +101,19 @@ function aNightly(name: string, workflowSpec: object) {
 
 const replaceSpec = (name: string, value: object) =>
   team.kubectl([
-    ...['patch', 'cronworkflow', name, '--type=json', '--patch'],
+    'patch',
+    'cronworkflow',
+    name,
+    '--type=json',
+    '--patch',
     JSON.stringify([{ op: 'replace', path: '/spec/workflowSpec', value }]),
   ]);
 
 const submit = (daysAgo: number) =>
   team.argo(
-    ...['submit', '--from=cronwf/ledger', '--output=name'],
+    'submit',
+    '--from=cronwf/ledger',
+    '--output=name',
     `--scheduled-time=${night(daysAgo)}`,
   );
 

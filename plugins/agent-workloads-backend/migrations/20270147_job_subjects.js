@@ -39,7 +39,10 @@ exports.up = async function up(knex) {
     if (!failure?.run || failure.isBlocked || failure.at < repairedAt) continue;
     const until = new Date(Date.parse(failure.at) + DAY_MS).toISOString();
     await knex('job_subjects').insert({
-      ...{ cluster_uid, namespace, kind, name },
+      cluster_uid,
+      namespace,
+      kind,
+      name,
       subject: '',
       uid: uid ?? '',
       state: 'Failed',

@@ -5607,7 +5607,7 @@ export const spec = {
         "description": "Returns the latest backfills of a CronWorkflow, with their progress.",
         "responses": {
           "200": {
-            "description": "The latest backfills.",
+            "description": "The latest backfills of the CronWorkflow.",
             "content": {
               "application/json": {
                 "schema": {
@@ -5653,7 +5653,7 @@ export const spec = {
         },
         "responses": {
           "200": {
-            "description": "The backfill.",
+            "description": "The backfill that was started.",
             "content": {
               "application/json": {
                 "schema": {
@@ -15805,7 +15805,7 @@ export const spec = {
           "finishedAt": {
             "type": "string",
             "format": "date-time",
-            "description": "When it ended."
+            "description": "When the backfill ended."
           },
           "timeZone": {
             "type": "string",

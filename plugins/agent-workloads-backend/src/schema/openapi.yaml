@@ -1404,7 +1404,7 @@ paths:
       description: Returns the latest backfills of a CronWorkflow, with their progress.
       responses:
         '200':
-          description: The latest backfills.
+          description: The latest backfills of the CronWorkflow.
           content: { application/json: { schema: { $ref: '#/components/schemas/BackfillList' } } }
         default: { $ref: '#/components/responses/Error' }
     post:
@@ -1417,7 +1417,7 @@ paths:
       requestBody: { required: true, content: { application/json: { schema: { $ref: '#/components/schemas/BackfillRequest' } } } }
       responses:
         '200':
-          description: The backfill.
+          description: The backfill that was started.
           content: { application/json: { schema: { $ref: '#/components/schemas/Backfill' } } }
         default: { $ref: '#/components/responses/Error' }
 
@@ -4309,7 +4309,7 @@ components:
         startedBy: { type: string, description: The entity ref of the user in whose name its runs start. }
         stoppedBy: { type: string, description: The entity ref of the user who stopped it. }
         createdAt: { type: string, format: date-time, description: When it was started. }
-        finishedAt: { type: string, format: date-time, description: When it ended. }
+        finishedAt: { type: string, format: date-time, description: When the backfill ended. }
         timeZone: { type: string, description: The time zone of the CronWorkflow's schedule. UTC is assumed if it is absent. }
         canStop: { type: boolean, description: True if it is `Running` and the caller may stop it. }
         times:

@@ -653,21 +653,20 @@ describe('administrators', () => {
     await start();
     expect(await listNames(AUDITOR)).toEqual(await listNames(ADMINISTRATOR));
     expect((await readLog(AUDITOR)).body).toContain('Refunding');
-    const before = await portal.readState();
+    const calls = [];
     for (const operation of OPERATIONS.filter(
       ({ id }) =>
         /^(create|delete|run[AS]|stop|release|decide|apply|request|withdraw)/.test(
           id,
         ) && !/Argo/.test(id),
     ))
-      expect([
-        operation.id,
-        await statusOf(
-          AUDITOR,
-          operation.id,
-          await prepareCall(portal, operation, undefined),
-        ),
-      ]).toEqual([operation.id, 403]);
+      calls.push({
+        id: operation.id,
+        call: await prepareCall(portal, operation, undefined),
+      });
+    const before = await portal.readState();
+    for (const { id, call } of calls)
+      expect([id, await statusOf(AUDITOR, id, call)]).toEqual([id, 403]);
     expect(await portal.readState()).toBe(before);
   });
 

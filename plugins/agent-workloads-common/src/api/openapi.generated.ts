@@ -5617,7 +5617,7 @@ export interface components {
             createdAt: string;
             /**
              * Format: date-time
-             * @description When it ended.
+             * @description When the backfill ended.
              */
             finishedAt?: string;
             /** @description The time zone of the CronWorkflow's schedule. UTC is assumed if it is absent. */
@@ -8697,7 +8697,7 @@ export interface operations {
         };
         requestBody?: never;
         responses: {
-            /** @description The latest backfills. */
+            /** @description The latest backfills of the CronWorkflow. */
             200: {
                 headers: {
                     [name: string]: unknown;
@@ -8732,7 +8732,7 @@ export interface operations {
             };
         };
         responses: {
-            /** @description The backfill. */
+            /** @description The backfill that was started. */
             200: {
                 headers: {
                     [name: string]: unknown;

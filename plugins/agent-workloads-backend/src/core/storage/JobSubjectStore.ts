@@ -57,7 +57,10 @@ export class JobSubjectStore {
       const order = `${at} ${`${attempt}`.padStart(6, '0')}`;
       return {
         ...toKeyColumns(job),
-        ...{ subject, state, at, run },
+        subject,
+        state,
+        at,
+        run,
         uid: job.uid ?? '',
         // Neither a missed time nor a rejected run replaces what a run has done.
         rank: {
@@ -155,7 +158,9 @@ function toResult({
   dismissed_by,
 }: Row): SubjectResult {
   return {
-    ...{ subject, state, at },
+    subject,
+    state,
+    at,
     ...(run && { run }),
     ...(dismissed_by && { dismissedBy: dismissed_by }),
   };

@@ -1,4 +1,5 @@
 import request from 'supertest';
+import { until } from '../../testUtils/until';
 import { setUpJobs } from './__testUtils__/setUpJobs';
 import { createJobMonitor } from './createJobMonitor';
 import { JobCheckStatus } from './JobCheckStatus';
@@ -24,27 +25,27 @@ it('reports the states, and a check that has failed for five minutes', async () 
     const health = await request(api.server).get('/api/agent-workloads/health');
     return [health.status, ...lines];
   };
-  const pass = async (minutes: number) => {
-    const calls = list.mock.calls.length;
-    await clock.jump(minutes * 60_000);
-    while (list.mock.calls.length === calls) await new Promise(setImmediate);
-    await new Promise(resolve => setTimeout(resolve, 200));
-  };
+  const noteSuccess = jest.spyOn(status, 'noteSuccess');
+  const warn = jest.spyOn(services.logger, 'warn');
   putCron({});
-  const list = jest.spyOn(services.jobs, 'list');
   const monitor = createJobMonitor(services, store, status);
   void monitor.start();
-  await pass(1);
+  await until(() => noteSuccess.mock.calls.length > 0);
   expect(await read()).toEqual([
     200,
     'job_check.failing =0',
     'jobs NoResult=1',
   ]);
 
-  list.mockRejectedValue(new Error('The database is gone'));
-  await pass(1);
+  jest
+    .spyOn(services.jobs, 'list')
+    .mockRejectedValue(new Error('The database is gone'));
+  await clock.jump(60_000);
+  await until(() =>
+    warn.mock.calls.some(([text]) => text.includes('database is gone')),
+  );
   expect((await read())[0]).toBe(200);
-  await pass(5);
+  await clock.jump(5 * 60_000);
   expect((await read()).slice(0, 2)).toEqual([503, 'job_check.failing =1']);
 
   await monitor.stop();

@@ -365,10 +365,15 @@ it.each([
     name: `${name}.${displayName}`,
     type: 'Pod',
     boundaryID: name,
-    ...{ displayName, phase },
+    displayName,
+    phase,
   }));
   const root = {
-    ...{ id: name, name, displayName: name, type: 'DAG', phase: 'Succeeded' },
+    id: name,
+    name,
+    displayName: name,
+    type: 'DAG',
+    phase: 'Succeeded',
     children: Object.keys(steps),
   };
   const byId = Object.fromEntries(

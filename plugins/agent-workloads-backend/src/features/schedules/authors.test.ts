@@ -228,7 +228,7 @@ describe('a schedule stops launching, and tells its owner,', () => {
     await api.removeUser('grace');
     expect(await api.tick()).toBeUndefined();
     expect((await api.view()).problem).toContain('The catalog has no such');
-    expect(await api.listTold()).toEqual([RISK]);
+    expect(await api.listTold()).toEqual([RISK, 'user:default/linus']);
     await api.save('linus');
     const run = await api.tick();
     expect(await api.view()).toMatchObject({
@@ -245,7 +245,7 @@ describe('a schedule stops launching, and tells its owner,', () => {
     api.connect({ ...CONNECTION, owner: RESEARCH });
     expect(await api.tick()).toBeUndefined();
     expect((await api.view()).problem).toContain(`Only ${RESEARCH} can launch`);
-    expect(await api.listTold()).toEqual([RESEARCH]);
+    expect(await api.listTold()).toEqual([RESEARCH, 'user:default/ada']);
     await api.patch('linus', {}).expect(403);
   });
 

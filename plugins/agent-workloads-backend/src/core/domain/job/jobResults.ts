@@ -210,8 +210,13 @@ function addFailure(
   // Otherwise, two failures of the same second would keep replacing each other.
   if (isLaterTime || at > latest || (at === latest && failures.includes(entry)))
     results.failure = {
-      ...{ at, startedAt, reason, run, subject },
-      ...{ isBlocked, isImported },
+      at,
+      startedAt,
+      reason,
+      run,
+      subject,
+      isBlocked,
+      isImported,
     };
   return { results, recent: { ...recent, failures } };
 }

@@ -26,6 +26,13 @@ const RULES = {
 
 type Rule = keyof typeof RULES;
 
+const formatOffset = memoize(
+  (timeZone: string, timeMs: number) =>
+    new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' })
+      .formatToParts(timeMs)
+      .findLast(({ type }) => type === 'timeZoneName')?.value,
+);
+
 const computeDeadline = memoize(
   (
     rule: Rule,
@@ -89,13 +96,6 @@ export function followsClockChange(
     );
   });
 }
-
-const formatOffset = memoize(
-  (timeZone: string, timeMs: number) =>
-    new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' })
-      .formatToParts(timeMs)
-      .findLast(({ type }) => type === 'timeZoneName')?.value,
-);
 
 /** The first scheduled time after this one, in UTC if it has no time zone. */
 export function findFirstTime(

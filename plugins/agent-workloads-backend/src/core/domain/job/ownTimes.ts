@@ -10,6 +10,11 @@ export type JobTimes = Pick<JobTiming, 'schedules' | 'lastScheduledAt'>;
 const SAMPLE_MS = Date.parse('2026-01-05T00:00:00Z') - 1;
 const PAGE_SIZE = 32;
 
+const includesTime = memoize(
+  (schedules: readonly CronSchedule[], timeMs: number): boolean =>
+    listScheduledTimes(schedules, timeMs - 1_000, 1)[0] === timeMs,
+);
+
 /**
  * A job's schedules, if their times can be told. An interval counts from a moment that Argo doesn't store. A missing time
  * zone is taken for UTC, unless Argo's last run contradicts that.
@@ -67,8 +72,3 @@ export const getFrequency = memoize(
 export function keepsTimes({ schedules }: JobTimes): boolean {
   return !schedules?.length || getFrequency(schedules) !== 'Frequent';
 }
-
-const includesTime = memoize(
-  (schedules: readonly CronSchedule[], timeMs: number): boolean =>
-    listScheduledTimes(schedules, timeMs - 1_000, 1)[0] === timeMs,
-);
