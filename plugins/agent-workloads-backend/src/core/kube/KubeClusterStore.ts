@@ -139,7 +139,10 @@ export class KubeClusterStore extends ClusterReader {
     await this.api.merge(
       KINDS.cronWorkflows,
       metadata,
-      { metadata: { uid, resourceVersion }, spec: { suspend: suspend || null } },
+      {
+        metadata: { uid, resourceVersion },
+        spec: { suspend: suspend || null },
+      },
       { fieldManager, noRetry: true },
     );
   }

@@ -154,7 +154,9 @@ it("doesn't answer from an outdated cache", async () => {
 
 it('names the commands for a missing role', async () => {
   const { set, store } = await setUp();
-  const cause = new Error('User "portal" cannot patch resource "cronworkflows"');
+  const cause = new Error(
+    'User "portal" cannot patch resource "cronworkflows"',
+  );
   jest
     .spyOn(store, 'setCronSuspension')
     .mockRejectedValue(new ForwardedError("It isn't allowed", cause));

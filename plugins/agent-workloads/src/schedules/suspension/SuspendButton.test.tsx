@@ -43,7 +43,9 @@ it('suspends a CronWorkflow, after a warning that Git may undo it', async () => 
   expect(screen.queryByText(/argo cron suspend/)).toBeNull();
   expect(dialog).toHaveTextContent(/Git may undo this.*Helm release “etl”/);
   await expectNoA11yProblems(dialog);
-  await userEvent.click(within(dialog).getByRole('button', { name: 'Suspend' }));
+  await userEvent.click(
+    within(dialog).getByRole('button', { name: 'Suspend' }),
+  );
   expect(await findButton('Resume')).toBeEnabled();
   expect(set.mock.calls).toMatchObject([
     [{ name: 'cleanup' }, { suspend: true }],
@@ -65,7 +67,9 @@ it('names who suspended it, and warns that resuming may start a missed time', as
   expect(dialog).toHaveTextContent(/last 10 min, Argo may start that run/);
   expect(dialog).not.toHaveTextContent('Git');
   await userEvent.click(within(dialog).getByRole('button', { name: 'Resume' }));
-  await waitFor(() => expect(set.mock.calls[0]?.[1]).toEqual({ suspend: false }));
+  await waitFor(() =>
+    expect(set.mock.calls[0]?.[1]).toEqual({ suspend: false }),
+  );
   expect(await findButton('Suspend')).toBeEnabled();
 });
 
