@@ -12,6 +12,7 @@ import type {
   ObservedWorkload,
 } from '../domain/workload/observed';
 import { buildWorkloadStatus } from '../domain/workload/buildWorkloadStatus';
+import { isExternalRun } from '../domain/workload/externalRun';
 import { listStatusTransitions } from '../domain/workload/transitions';
 import type { ObjectRef } from '../kube/ClusterStore';
 import { listByLabel } from '../kube/listByLabel';
@@ -254,6 +255,9 @@ async function writeStatus(
   const written = await store.replaceStatus(current, status, options);
   metrics.recordStatusChange(store.name, workload.status, status);
   for (const transition of listStatusTransitions(workload.status, status)) {
+    // An outside run asks for no terms, and may never reach a gate.
+    if (transition.reason === 'TermsTightened' && isExternalRun(workload))
+      continue;
     store.recordEvent(written, transition);
     logger.info('Workload status changed', {
       reason: transition.reason,

@@ -513,7 +513,7 @@ it('records queued and paused runs, and names the holder only to those who may r
   restricted.mockRestore();
 });
 
-it('says nothing about the approval requirements of a run without a gate', async () => {
+it('has no event about the approval requirements of a run without a gate', async () => {
   const { start, run, settle } = await setUp({
     unknownRequester: 'twoApprovers',
   });
@@ -522,6 +522,9 @@ it('says nothing about the approval requirements of a run without a gate', async
   await settle();
   const [workload] = api.store.workloads.list();
   expect(workload?.status?.conditions).toContainEqual(
-    expect.objectContaining({ type: 'Accepted', reason: 'Valid' }),
+    expect.objectContaining({ type: 'Accepted', reason: 'TermsTightened' }),
+  );
+  expect(api.store.events.map(({ reason }) => reason)).not.toContain(
+    'TermsTightened',
   );
 });

@@ -183,8 +183,7 @@ function buildAcceptedCondition({
   if (first) return condition('False', first.code, formatProblems(problems));
   // A workload from kubectl or Git gets no other response.
   const replaced = findApproverWarning(spec.approval.approvers, terms);
-  // An outside run asks for no terms, and may never reach a gate.
-  const changes = kind.isLaunched ? tightened.join('; ') : '';
+  const changes = tightened.join('; ');
   const message = [
     changes
       ? `This run asks for less than the minimum approval requirements, so these terms were tightened: ${changes}`
