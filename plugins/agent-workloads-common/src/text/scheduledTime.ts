@@ -1,6 +1,6 @@
 /** The time that a run is for, and the time zone of its job. @public */
 export interface ScheduledRun {
-  /** In UTC. */
+  /** The time that the run is for, in UTC. */
   scheduledTime?: string;
   /** Default: UTC. */
   timeZone?: string;
