@@ -6187,7 +6187,7 @@ export const spec = {
           "Schedules"
         ],
         "summary": "Run a schedule now",
-        "description": "Launches the schedule's workload immediately, even if the schedule is suspended, with the caller as its requester. With the `concurrencyPolicy` `Forbid` or `Replace`, returns 409 while an earlier run is active. A schedule runs at most once a minute, so with `Allow`, a second call in that minute returns the same run, or 409 if it has ended.",
+        "description": "Launches the schedule's workload immediately, even if the schedule is suspended, with the caller as its requester. With the `concurrencyPolicy` `Forbid` or `Replace`, returns 409 while an earlier run is active. A schedule runs at most once a minute, so another call in that minute also returns 409. If the same user repeats a call without a key, and neither has its run ended nor the schedule changed, it returns that run with a warning.",
         "parameters": [
           {
             "name": "Idempotency-Key",
@@ -6650,7 +6650,7 @@ export const spec = {
           "Emergency stops"
         ],
         "summary": "Create an emergency stop",
-        "description": "Terminates the runs of one pipeline, one environment or all environments. Runs that only wait at a gate without a `duration` keep waiting. Once the call returns, Backstage starts and approves nothing in that scope until the stop is released. Workflows started directly in Argo are neither blocked nor terminated, unlike those that an operator starts through this API. If the scope is already stopped, returns the existing stop.",
+        "description": "Terminates the runs of one pipeline, one environment or all environments. Runs that only wait at a gate without a `duration` keep waiting. Once the call returns, Backstage starts and approves nothing in that scope until the stop is released. Workflows started directly in Argo are neither blocked nor terminated, unlike those that an operator starts through this API. If the same user repeats the scope and the reason of an active stop, returns that stop. Any other request adds a stop that must be released too, up to 10 for one scope and owner.",
         "requestBody": {
           "required": true,
           "content": {

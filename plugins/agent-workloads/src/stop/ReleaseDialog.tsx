@@ -10,7 +10,13 @@ import { Notice } from '../shared/components/Notice';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useText } from '../shared/hooks/useText';
 import { formatScope } from './formatScope';
-import { useHeldApprovals, useStopControl } from './useStops';
+import { OtherStops } from './OtherStops';
+import {
+  listWiderStops,
+  useActiveStops,
+  useHeldApprovals,
+  useStopControl,
+} from './useStops';
 
 /** Says how many approvals a release frees, and offers to revoke them first. */
 export function ReleaseDialog(props: { stop: EmergencyStop; onClose(): void }) {
@@ -21,6 +27,9 @@ export function ReleaseDialog(props: { stop: EmergencyStop; onClose(): void }) {
   const control = useStopControl();
   const held = useHeldApprovals(stop.id, { limit: 1 });
   const [revokes, setRevokes] = useState(false);
+  const others = listWiderStops(useActiveStops(), stop.scope).filter(
+    ({ id }) => id !== stop.id,
+  );
   const release = async () => {
     if (revokes) await control.revoke(stop.id, { allNotReceived: true });
     await control.release(stop.id);
@@ -34,15 +43,20 @@ export function ReleaseDialog(props: { stop: EmergencyStop; onClose(): void }) {
       onConfirm={release}
       onClose={onClose}
     >
-      <div>{t('stop.releaseEffect', { scope: formatScope(t, stop) })}</div>
+      <OtherStops stops={others} title={t('stop.stays')} />
+      {others.length === 0 && (
+        <div>{t('stop.releaseEffect', { scope: formatScope(t, stop) })}</div>
+      )}
       <Await query={held} errorTitle={t('stop.held.failed')} skeleton={20}>
         {({ counts: { notReceived, received } }) => (
           <>
             {notReceived > 0 && (
               <>
-                <Notice severity="warning">
-                  {t('stop.held.frees', { count: notReceived })}
-                </Notice>
+                {others.length === 0 && (
+                  <Notice severity="warning">
+                    {t('stop.held.frees', { count: notReceived })}
+                  </Notice>
+                )}
                 <FormControlLabel
                   label={t('stop.held.revokeFirst', { count: notReceived })}
                   control={

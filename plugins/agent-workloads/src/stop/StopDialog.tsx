@@ -5,9 +5,16 @@ import RadioGroup from '@material-ui/core/RadioGroup';
 import TextField from '@material-ui/core/TextField';
 import type { EmergencyStop } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
+import { Notice } from '../shared/components/Notice';
 import { useText } from '../shared/hooks/useText';
 import { ScopePicker } from './ScopePicker';
-import { type StopTarget, useStopControl, useStops } from './useStops';
+import { OtherStops } from './OtherStops';
+import {
+  listWiderStops,
+  type StopTarget,
+  useStopControl,
+  useStops,
+} from './useStops';
 import { useScopeOptions } from './useScopeOptions';
 
 const KINDS = ['everything', 'environment', 'pipeline'] as const;
@@ -34,8 +41,10 @@ export const StopDialog = ({
   const t = useText();
   const control = useStopControl();
   const namespaces = useScopeOptions('environment').first;
+  const stops = useStops().data;
+  const [isRepeated, setRepeated] = useState(false);
   const isOffered = {
-    everything: useStops().data?.canStopAll,
+    everything: stops?.canStopAll,
     // After an error, the picker says what failed.
     environment: widestScope
       ? widestScope === 'namespace'
@@ -55,9 +64,23 @@ export const StopDialog = ({
   const path = paths[kind];
   const stop = async () => {
     if (path === undefined) return;
-    await control.create({ scope: toScope(path), reason: reason.trim() });
-    onClose();
+    const { id } = await control.create({
+      scope: toScope(path),
+      reason: reason.trim(),
+    });
+    if (stops?.items.some(other => other.id === id)) setRepeated(true);
+    else onClose();
   };
+  if (isRepeated)
+    return (
+      <ConfirmDialog
+        title={t('stop.action')}
+        onConfirm={stop}
+        onClose={onClose}
+      >
+        <Notice severity="info">{t('stop.repeated')}</Notice>
+      </ConfirmDialog>
+    );
   return (
     <ConfirmDialog
       title={t('stop.action')}
@@ -82,6 +105,12 @@ export const StopDialog = ({
           kind={kind}
           value={path}
           onChange={next => setPaths({ ...paths, [kind]: next })}
+        />
+      )}
+      {path !== undefined && (
+        <OtherStops
+          stops={listWiderStops(stops?.items ?? [], toScope(path))}
+          title={t('stop.already')}
         />
       )}
       <TextField

@@ -97,6 +97,27 @@ it('stops everything only with a reason, and says what it leaves running', async
   ]);
 });
 
+it('names the stop in force before a second one, and says if the request only repeated it', async () => {
+  await render('', { items: [aStop()] }, { 'POST /emergency-stops': aStop() });
+  await press('Emergency stop');
+  const dialog = await screen.findByRole('dialog');
+  expect(dialog).toHaveTextContent(/already stopped.*It refunds twice/);
+  await userEvent.click(screen.getByLabelText(/Reason/));
+  await userEvent.paste('It refunds twice');
+  await press('Stop everything');
+  expect(await screen.findByText(/^Nothing changed/)).toBeVisible();
+});
+
+it('says before a release that another stop keeps the scope stopped', async () => {
+  const other = aStop({ id: 's2', reason: 'A leaked key', canRelease: false });
+  await render('', { items: [aStop({ scope: SCOPE }), other] }, HELD);
+  await press('Release');
+  await screen.findByLabelText('Revoke all 5 first');
+  const dialog = screen.getByRole('dialog');
+  expect(dialog).toHaveTextContent(/stays stopped.*A leaked key/);
+  expect(dialog).not.toHaveTextContent(/work again|will reach/);
+});
+
 it('offers a team only what it may stop', async () => {
   const environments = jest.spyOn(RecordedPortal.prototype, 'listEnvironments');
   const pipelines = jest.spyOn(RecordedPortal.prototype, 'listPipelines');

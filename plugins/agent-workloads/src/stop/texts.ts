@@ -15,6 +15,11 @@ export const stopMessages = {
   },
   reason: 'Reason',
   reasonHelp: 'Shown to everyone who is affected.',
+  already:
+    'This is already stopped. If you add a stop, it must be released too.',
+  repeated:
+    'Nothing changed, because you have already stopped this for the same reason. That stop is still in force.',
+  stays: 'This stays stopped until the other stops are released too.',
   effect:
     'Unfinished runs are terminated immediately. Nothing can launch, be approved or execute until the stop is released. Runs at a gate keep waiting and can still be rejected, unless the gate has a duration. Clients are told to wait, even if their request is approved.',
   calls:

@@ -52,6 +52,20 @@ export const useActiveStops = (target?: StopTarget): EmergencyStop[] =>
     stop => stop.state !== 'Released' && (!target || covers(stop, target)),
   );
 
+/** The stops in force that cover all of a scope. */
+export const listWiderStops = (
+  stops: readonly EmergencyStop[],
+  { pipeline, ...place }: EmergencyStop['scope'],
+): EmergencyStop[] =>
+  stops.filter(
+    stop =>
+      stop.state !== 'Released' &&
+      covers(stop, {
+        ...place,
+        ...(pipeline && { pipeline: { name: pipeline } }),
+      }),
+  );
+
 /** One page of the runs that a stop ended. They and its held approvals reload when the stop changes. */
 export function useStoppedRuns(
   stop: EmergencyStop,
@@ -76,8 +90,8 @@ export const useHeldApprovals = (
   );
 
 export function useStopControl(): {
-  create(request: EmergencyStopRequest): Promise<void>;
-  release(id: string): Promise<void>;
+  create(request: EmergencyStopRequest): Promise<EmergencyStop>;
+  release(id: string): Promise<EmergencyStop>;
   revoke(id: string, request: RevocationRequest): Promise<void>;
 } {
   const api = useApi(agentWorkloadsApiRef);
@@ -93,6 +107,7 @@ export function useStopControl(): {
           items: [stop, ...list.items.filter(({ id }) => id !== stop.id)],
         },
     );
+    return stop;
   };
   return {
     create: request => api.createEmergencyStop(request).then(updateCache),

@@ -115,11 +115,12 @@ export class StopRegistry {
     const stops = this.list().filter(stop => covers(stop, target, listCalls));
     const describe = (stop: StoredStop) =>
       describeStop(stop) + describeCall(stop, target, listCalls);
-    const active = stops.find(({ releasedAt }) => !releasedAt);
+    const [active, another] = stops.filter(({ releasedAt }) => !releasedAt);
+    const released = another ? 'it and the later stops are' : 'it is';
     return {
       periods: stops.map(stop => ({ ...stop, message: describe(stop) })),
       blocker: active
-        ? `${describe(active)}. Nothing starts until it is released`
+        ? `${describe(active)}. Nothing starts until ${released} released`
         : copy?.problem,
     };
   }

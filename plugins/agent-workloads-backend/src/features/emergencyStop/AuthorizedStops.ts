@@ -32,13 +32,13 @@ import {
 import { paginateRows } from '../../core/api/read/paginateRows';
 import { queryLiveWorkloads } from '../../core/api/views/queryLiveWorkloads';
 import { toWorkloadSummary } from '../../core/api/views/workloadViews';
-import { canonicalJson } from '../../core/domain/digest';
 import { describeReadOnly } from '../../core/domain/pipeline/connected/readOnly';
 import type { StoredStop } from '../../core/domain/workload/storedStops';
 import { getClusterOrThrow, isReachable } from '../../core/kube/Clusters';
 import { isOnlyRead } from '../../core/kube/namespaces/listNamespaces';
 import { getClusterTemplates } from '../../core/kube/templates';
 import type { EmergencyStopServices } from './services';
+import { chooseStop } from './chooseStop';
 import {
   findRemainingWork,
   listCoveredWorkloads,
@@ -114,20 +114,14 @@ export class AuthorizedStops {
     if (!reason.trim()) throw new InputError('Give a reason for the stop');
     const owner = authorizeStop(caller.stoppable, scope);
     this.#assertExists(scope);
-    // Otherwise a team could release what an administrator meant to stop.
-    const stop = (await registry.refresh()).find(
-      other =>
-        !other.releasedAt &&
-        other.owner === owner &&
-        canonicalJson(other.scope) === canonicalJson(scope),
-    ) ?? {
+    const stop = chooseStop(await registry.refresh(), {
       id: randomUUID(),
       scope,
       reason: reason.trim(),
       by: person.userEntityRef,
       ...(owner && { owner }),
       at: clock.now().toISOString(),
-    };
+    });
     await registry.save(stop);
     void terminateRunning(listCoveredWorkloads(this.#options, stop));
     // A replica marks an action as running before it reads the stops. So any action that can still start is among

@@ -65,6 +65,41 @@ it('terminates runs, drains until their pods are gone, and restarts nothing', as
   ).toEqual(['emergency-stop', 'emergency-stop', 'emergency-stop-release']);
 });
 
+it('keeps a second stop by another person or for another reason, until it is released too', async () => {
+  const portal = await start();
+  const stopAs = (user: string, reason: string) =>
+    request(portal.api.server)
+      .post('/api/agent-workloads/emergency-stops')
+      .set('Authorization', mockCredentials.user.header(`user:default/${user}`))
+      .send({ scope: {}, reason });
+  const ids = [
+    await stopAs('ada', 'Runaway refunds'),
+    await stopAs('ada', 'A leaked key'),
+    await stopAs('grace', 'Runaway refunds'),
+  ].map(({ body }) => body.id);
+  expect(new Set(ids).size).toBe(3);
+  expect((await stopAs('ada', ' A leaked key ')).body.id).toBe(ids[1]);
+  const getBlocker = async () =>
+    (await portal.ports.stops.read({ ...DEMO, pipeline: 'any' })).blocker;
+  expect(await getBlocker()).toMatch(/it and the later stops are released$/);
+  await portal.release(ids[0]);
+  await portal.release(ids[2]);
+  expect(await getBlocker()).toMatch(/“A leaked key”.* until it is released$/);
+  await portal.release(ids[1]);
+  expect(await getBlocker()).toBeUndefined();
+});
+
+it('refuses an eleventh stop of one scope, but not a repeated one', async () => {
+  const portal = await start();
+  const stop = (reason: string) =>
+    portal.call('post', '/emergency-stops', { scope: {}, reason });
+  for (let alert = 1; alert <= 10; alert += 1)
+    await stop(`Alert ${alert}`).expect(201);
+  const { body } = await stop('Alert 11').expect(409);
+  expect(body.error.message).toMatch(/already stopped/);
+  await stop('Alert 10').expect(201);
+});
+
 it("doesn't show a stop as effective if no configured cluster is its own", async () => {
   const portal = await start();
   await portal.api.services.stops.save({

@@ -544,7 +544,7 @@ describe('POST /schedules/…/runs', () => {
     expect(getAuthors(own.body.name)).toBeUndefined();
   });
 
-  it('answers a retry without a key with the same run, as c36184e4 did', async () => {
+  it('answers a retry without a key with the same run, and says that it launched nothing', async () => {
     await create();
     const send = () =>
       request(api.server)
@@ -553,7 +553,31 @@ describe('POST /schedules/…/runs', () => {
         .send({ generation: 1 })
         .expect(201);
     const { name } = (await send()).body;
-    expect((await send()).body.name).toBe(name);
+    expect((await send()).body).toMatchObject({
+      name,
+      warnings: [expect.stringMatching(/^Nothing was launched/)],
+    });
+    expect(api.store.workloads.list()).toHaveLength(1);
+  });
+
+  it('refuses another click, person or version in the same minute, while the run is still active', async () => {
+    await create();
+    const send = (user: string, generation = 1) =>
+      request(api.server)
+        .post(`${NIGHTLY}/runs`)
+        .set('Authorization', as(user))
+        .send({ generation });
+    await send('grace').expect(201);
+    const refused = [await runNow('another-click'), await send('ada')];
+    await request(api.server)
+      .patch(NIGHTLY)
+      .set('Authorization', as('grace'))
+      .send({ generation: 1, timing: { ...REQUEST.timing, suspend: true } })
+      .expect(200);
+    for (const { status, body } of [...refused, await send('grace', 2)]) {
+      expect(status).toBe(409);
+      expect(body.error.message).toMatch(/^Nothing was launched/);
+    }
     expect(api.store.workloads.list()).toHaveLength(1);
   });
 
@@ -566,7 +590,7 @@ describe('POST /schedules/…/runs', () => {
     const { status, body } = await runNow('another-click');
     expect(status).toBe(409);
     expect(body.error.message).toBe(
-      `The schedule has already launched a run in this minute: ${name}. Another one can start in 40 s, from 2026-11-23T12:11:00Z on`,
+      `Nothing was launched, because the schedule has already launched ${name} in this minute. Try again in 40 s`,
     );
     expect(api.store.workloads.list()).toHaveLength(1);
     await api.clock.advance(40_000);
@@ -583,7 +607,8 @@ describe('POST /schedules/…/runs', () => {
     release();
     const launched = api.store.workloads.list();
     expect(launched).toHaveLength(1);
-    for (const { status, body } of [...clicks, other]) {
+    expect(other.status).toBe(409);
+    for (const { status, body } of clicks) {
       expect(status).toBe(201);
       expect(body.name).toBe(launched[0]?.metadata.name);
     }

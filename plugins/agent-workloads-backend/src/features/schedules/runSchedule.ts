@@ -1,4 +1,3 @@
-import { randomUUID } from 'node:crypto';
 import { ConflictError } from '@backstage/errors';
 import {
   ANNOTATIONS,
@@ -11,7 +10,6 @@ import { isRunning } from './planSchedule';
 import type { WorkloadRef } from '../../core/api/permissions/resource';
 import { computeLaunchId } from '../../core/api/launch/buildLaunchSpec';
 import type { LaunchedWorkload } from '../../core/api/launch/launchWorkload';
-import { toKubeTimestamp } from '../../core/domain/time';
 import {
   getNextMinute,
   getScheduledTime,
@@ -33,35 +31,40 @@ import {
 /**
  * Launches a schedule's workload outside its scheduled times.
  * Idempotent per person and key. The caller becomes the requester of this run. A schedule has at most one run per
- * minute, so a second call in that minute gets the same run, or a conflict if it has ended.
+ * minute, so any other call in that minute gets a conflict.
  */
 export async function runSchedule(
   context: CallContext<ScheduleServices>,
   ref: WorkloadRef,
   { generation }: Pick<ScheduleChange, 'generation'>,
-  key: string = randomUUID(),
+  key?: string,
 ): Promise<LaunchedWorkload> {
-  const { credentials, clock } = context;
+  const { credentials, clock, launchKeys } = context;
   const person = await assertUser(context);
   const stored = await readSchedule(context, ref);
   await assertScheduleAllowed(context, stored, ['run', 'launch']);
   const { store, schedule } = stored;
   const { cluster, namespace } = ref;
   const by = person.userEntityRef;
-  const id = computeLaunchId({ by, cluster, namespace, key });
+  const now = clock.now();
+  const name = getScheduledWorkloadName(ref.name, now);
+  // The key is optional. Without one, a retry is the same person's call for the same schedule in the same minute.
+  const { uid, generation: version } = schedule.metadata;
+  const call = key ?? `${uid} ${version} ${name}`;
+  const id = computeLaunchId({ by, cluster, namespace, key: call });
   const runs = listScheduleRuns(stored);
   const isRepeated = ({ metadata }: AgentWorkload) =>
     metadata.annotations?.[ANNOTATIONS.launchId] === id;
-  const earlier = runs.find(isRepeated);
-  if (earlier) return { store, workload: earlier, person };
-  const removed = (
-    await context.launchKeys.listByLaunchId(store.clusterUid, { namespace, id })
-  ).find(workload => getScheduledTime(ref.name, workload) !== undefined);
-  if (removed) return { store, workload: removed, person, isRemoved: true };
+  if (key) {
+    const earlier = runs.find(isRepeated);
+    if (earlier) return { store, workload: earlier, person };
+    const removed = (
+      await launchKeys.listByLaunchId(store.clusterUid, { namespace, id })
+    ).find(workload => getScheduledTime(ref.name, workload) !== undefined);
+    if (removed) return { store, workload: removed, person, isRemoved: true };
+  }
   assertGenerationMatches(schedule, generation);
   assertConcurrencyAllowed(schedule.spec.concurrencyPolicy, runs);
-  const now = clock.now();
-  const name = getScheduledWorkloadName(ref.name, now);
   const annotations = { [ANNOTATIONS.launchId]: id };
   try {
     const ports = { ...context, store };
@@ -75,12 +78,14 @@ export async function runSchedule(
     if (!existing || getScheduledTime(ref.name, existing) === undefined)
       throw error;
     // Another replica may have launched it for the same click, and the cache does not have it yet.
-    if (isRepeated(existing)) return { store, workload: existing, person };
+    if (key && isRepeated(existing))
+      return { store, workload: existing, person };
     // In an environment that is being removed, waiting does not help.
     requireNamespace(store, namespace, 'launch');
-    // The key is optional, so this can be a client's retry.
-    if (isRunning(existing)) return { store, workload: existing, person };
-    throw duplicateRunError(name, now);
+    const duplicate = describeDuplicate(name, now);
+    if (isRepeated(existing) && isRunning(existing))
+      return { store, workload: existing, person, warnings: [duplicate] };
+    throw new ConflictError(duplicate);
   }
 }
 
@@ -96,13 +101,9 @@ function listScheduleRuns({
   }).filter(workload => getScheduledTime(name, workload) !== undefined);
 }
 
-function duplicateRunError(run: string, now: Date): ConflictError {
-  const next = getNextMinute(now);
-  const seconds = Math.ceil((next.getTime() - now.getTime()) / 1000);
-  const when = `in ${seconds} s, from ${toKubeTimestamp(next)} on`;
-  return new ConflictError(
-    `The schedule has already launched a run in this minute: ${run}. Another one can start ${when}`,
-  );
+function describeDuplicate(run: string, now: Date): string {
+  const wait = getNextMinute(now).getTime() - now.getTime();
+  return `Nothing was launched, because the schedule has already launched ${run} in this minute. Try again in ${Math.ceil(wait / 1000)} s`;
 }
 
 function assertConcurrencyAllowed(
