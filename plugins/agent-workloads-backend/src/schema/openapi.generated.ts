@@ -8740,6 +8740,14 @@ export const spec = {
               }
             }
           },
+          "namespaceTitle": {
+            "type": "string",
+            "description": "The title of the connected namespace, if a pattern connects it and it has the annotation `agent-workloads.io/title`."
+          },
+          "lacksPermission": {
+            "type": "boolean",
+            "description": "True if the permission policy doesn't let the caller launch the pipeline. The first of `problems` then names the permission."
+          },
           "isLauncher": {
             "type": "boolean",
             "description": "Whether `launchers` lets the caller launch. Absent if that field is."

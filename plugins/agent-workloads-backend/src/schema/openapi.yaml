@@ -2326,6 +2326,8 @@ components:
           properties:
             title: { type: string, description: The name under which the UI displays the environment. }
             mayLaunch: { type: boolean, description: Whether the caller may launch at least one pipeline in the environment. }
+        namespaceTitle: { type: string, description: 'The title of the connected namespace, if a pattern connects it and it has the annotation `agent-workloads.io/title`.' }
+        lacksPermission: { type: boolean, description: "True if the permission policy doesn't let the caller launch the pipeline. The first of `problems` then names the permission." }
         isLauncher: { type: boolean, description: Whether `launchers` lets the caller launch. Absent if that field is. }
         mayChange: { type: boolean, description: 'Whether the caller may change the pipeline, as its author, as a member of its owner, or with `agentworkload.pipeline.govern`. If `partOfEnvironment` is true, whether they may change the environment.' }
         mayRemove: { type: boolean, description: Whether the caller may remove the pipeline. }

@@ -2820,6 +2820,10 @@ export interface components {
                 /** @description Whether the caller may launch at least one pipeline in the environment. */
                 mayLaunch: boolean;
             };
+            /** @description The title of the connected namespace, if a pattern connects it and it has the annotation `agent-workloads.io/title`. */
+            namespaceTitle?: string;
+            /** @description True if the permission policy doesn't let the caller launch the pipeline. The first of `problems` then names the permission. */
+            lacksPermission?: boolean;
             /** @description Whether `launchers` lets the caller launch. Absent if that field is. */
             isLauncher?: boolean;
             /** @description Whether the caller may change the pipeline, as its author, as a member of its owner, or with `agentworkload.pipeline.govern`. If `partOfEnvironment` is true, whether they may change the environment. */

@@ -6,14 +6,17 @@ type NamespaceRef = { cluster: string; namespace: string };
 const toKey = ({ cluster, namespace }: NamespaceRef) =>
   `${cluster}/${namespace}`;
 
-/** Says where a pipeline runs: the title of its environment, and the cluster if there are several. */
+/** Says where a pipeline runs: the title of its environment or namespace, and the cluster if there are several. */
 export function createLocationFormatter(
   t: Text,
   clusters: readonly string[],
   offered: readonly PipelineView[],
 ): (pipeline: NamespaceRef) => string {
   const titles = new Map(
-    offered.map(each => [toKey(each), each.environment?.title]),
+    offered.map(each => [
+      toKey(each),
+      each.environment?.title ?? each.namespaceTitle,
+    ]),
   );
   const counts = new Map<string | undefined, number>();
   for (const title of titles.values())

@@ -1,6 +1,6 @@
 import type { Gap } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { EnvironmentSection } from './EnvironmentSection';
-import type { PipelineGroup } from './groupPipelines';
+import { lacksPermission, type PipelineGroup } from './groupPipelines';
 import { PipelineTable } from './PipelineTable';
 import {
   type ActivityQuery,
@@ -55,7 +55,7 @@ function Group(props: {
   activity: ActivityQuery;
   isComplete: boolean;
 }) {
-  const { cluster, environment, pipelines, title } = props.group;
+  const { cluster, namespace, environment, pipelines, title } = props.group;
   const t = useText();
   const content =
     pipelines.length > 0 ? (
@@ -78,10 +78,22 @@ function Group(props: {
       title={title}
       aside={
         <Muted>
-          {isConnected ? t('pipelines.connected', { cluster }) : cluster}
+          {isConnected
+            ? t(
+                title === namespace
+                  ? 'pipelines.connected'
+                  : 'pipelines.connectedAs',
+                { cluster, namespace },
+              )
+            : cluster}
         </Muted>
       }
     >
+      {lacksPermission(props.group) && (
+        <Muted as="div" style={{ padding: '4px 16px 0' }}>
+          {t('pipelines.lacksPermission')}
+        </Muted>
+      )}
       <div style={{ marginTop: 12 }}>{content}</div>
     </Section>
   );

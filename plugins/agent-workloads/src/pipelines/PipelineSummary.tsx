@@ -43,7 +43,8 @@ export function PipelineSummary({ pipeline }: { pipeline: PipelineView }) {
             >
               {t('launch.pipeline.where', {
                 cluster,
-                namespace: environment?.title ?? namespace,
+                namespace:
+                  environment?.title ?? pipeline.namespaceTitle ?? namespace,
               })}
             </Link>,
           ],
@@ -71,7 +72,8 @@ export function PipelineSummary({ pipeline }: { pipeline: PipelineView }) {
       {problems.length > 0 && (
         <Notice
           severity={
-            problems.length === 1 && pipeline.isLauncher === false
+            problems.length === 1 &&
+            (pipeline.lacksPermission || pipeline.isLauncher === false)
               ? 'info'
               : 'warning'
           }

@@ -2,7 +2,11 @@ import type { PipelineView } from '@agent-workloads/backstage-plugin-agent-workl
 import { Description } from '../form/Description';
 import { canLaunch } from '../shared/canLaunch';
 import { type Column, DataTable } from '../shared/components/DataTable';
-import { findOutdatedReasons, type PipelineGroup } from './groupPipelines';
+import {
+  findOutdatedReasons,
+  lacksPermission,
+  type PipelineGroup,
+} from './groupPipelines';
 import { OutdatedLabel } from './OutdatedLabel';
 import { ActiveRuns, LastResults } from './PipelineActivity';
 import type { ActivityQuery } from '../shared/hooks/usePipelineActivity';
@@ -29,7 +33,7 @@ export function PipelineTable(props: {
   const links = useLinks();
   const isNarrow = useIsNarrow();
   // Otherwise the heading explains it once for all rows.
-  const mayLaunch = group.environment?.mayLaunch ?? true;
+  const mayLaunch = group.environment?.mayLaunch ?? !lacksPermission(group);
   const launch = t('launch.submit.button');
   const columns: Array<Column<PipelineView>> = [
     {
@@ -48,7 +52,7 @@ export function PipelineTable(props: {
           <OutdatedLabel reasons={findOutdatedReasons(group, pipeline)} />
           {mayLaunch &&
             problem &&
-            (pipeline.isLauncher === false ? (
+            (pipeline.lacksPermission || pipeline.isLauncher === false ? (
               // Nothing is wrong with the pipeline.
               <Muted as="div">
                 <RefText text={problem} />

@@ -159,6 +159,22 @@ describe('a pipeline with launchers', () => {
   });
 });
 
+it('shows a connected namespace by its title, and says once that the user may not launch there', async () => {
+  const pipelines = ['deploy', 'restore'].map(name => ({
+    ...aPipeline('team', name),
+    connected: true,
+    namespaceTitle: 'Billing jobs',
+    lacksPermission: true,
+    problems: ['You need the permission agentworkload.create'],
+  }));
+  await renderPages('/pipelines', { environments: [], pipelines });
+  const section = await screen.findByRole('region', { name: 'Billing jobs' });
+  expect(section).toHaveTextContent('Connected namespace team in embedded');
+  expect(within(section).getByText(/permission/)).toHaveTextContent(
+    'You don’t have permission to launch here',
+  );
+});
+
 it('offers only a launch in a connected namespace', async () => {
   const pipelines = [{ ...aPipeline('team', 'deploy'), connected: true }];
   await renderPages('/pipelines', { environments: [], pipelines });

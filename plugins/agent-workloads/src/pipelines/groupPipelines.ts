@@ -30,12 +30,16 @@ export function groupPipelines(
       groups.push({
         cluster,
         namespace,
-        title: namespace,
+        title: pipeline.namespaceTitle ?? namespace,
         pipelines: [pipeline],
       });
   }
   return groups;
 }
+
+/** Whether the permission policy lets the user launch none of its pipelines. */
+export const lacksPermission = ({ pipelines }: PipelineGroup): boolean =>
+  pipelines.every(pipeline => pipeline.lacksPermission);
 
 export function findOutdatedReasons(
   { environment }: PipelineGroup,

@@ -11,6 +11,9 @@ export const pipelineMessages = {
   unlisted:
     'These runs are from the connected namespace {{namespace}}. You can’t launch this pipeline from Backstage.',
   connected: 'Connected namespace in {{cluster}}',
+  connectedAs: 'Connected namespace {{namespace}} in {{cluster}}',
+  lacksPermission:
+    'You don’t have permission to launch here. Ask your Backstage administrator.',
   connectedText:
     'This template is in a connected namespace, so it has no policy or budget of its own. App-config names the approvers who decide at its gates.',
   removal: {

@@ -21,7 +21,7 @@ import { useWorkloadRef } from '../shared/hooks/useWorkloadRef';
 import { StopBanner } from '../stop/StopBanner';
 import { BackfillProgress } from './backfill/BackfillProgress';
 import { RunNowButton, RunNowRefusal } from './CronWorkflowControls';
-import { formatSchedule } from './formatSchedule';
+import { formatSchedule, formatTimeZone } from './formatSchedule';
 import { JobDetails } from './JobDetails';
 import { JobNotice } from './JobNotice';
 import { JobRuns } from './JobRuns';
@@ -158,7 +158,7 @@ function Summary({ job }: { job: JobView }) {
   const when = job.schedules.map(each => formatSchedule(t, timeFormat, each));
   const facts = [
     t(`schedule.kind.${job.kind}`),
-    when.join('; '),
+    when.length > 0 && `${when.join('; ')} (${formatTimeZone(t, job)})`,
     job.state !== 'CannotStart' && Boolean(job.nextRuns?.length) && (
       <NextRun job={job} />
     ),

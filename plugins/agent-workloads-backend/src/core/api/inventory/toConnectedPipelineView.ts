@@ -54,6 +54,7 @@ export function toConnectedPipelineView(
     name,
     kind: template.kind,
     connected: true,
+    ...(connection.title && { namespaceTitle: connection.title }),
     title: readArgoTitle({ annotations }) ?? name,
     ...(description && { description }),
     owner,

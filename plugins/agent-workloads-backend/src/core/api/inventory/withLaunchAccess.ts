@@ -22,10 +22,9 @@ export function withLaunchAccess(
   );
   const isLauncher = roles.isAmong(holders);
   // The catalog offers users a template only if it finds no problem, and it isn't the one who launches.
+  const byPolicy = launchable.withHolders(EVERY_CALLER);
   const refusal = (
-    roles.person || holders.bindsAdministrators
-      ? launchable
-      : launchable.withHolders(EVERY_CALLER)
+    roles.person || holders.bindsAdministrators ? launchable : byPolicy
   ).findRefusal(scope, describeLaunch(scope));
   const launchers = holders.lists.filter(list => !list.includes(EVERY_USER));
   const mayReadValues = () =>
@@ -41,6 +40,7 @@ export function withLaunchAccess(
       ? view
       : withoutDefaults(view)),
     ...(launchers.length > 0 && { launchers, isLauncher }),
+    ...(refusal && !byPolicy.includes(scope) && { lacksPermission: true }),
     ...(refusal && { problems: [refusal, ...view.problems] }),
   };
 }

@@ -170,7 +170,9 @@ export class PatternWatches {
       this.#disconnect(name);
     // The runs that were left when it was disconnected can end now.
     else if (isDeleted && findPattern(name)) onNamespaceChange(name);
-    if (!connection || connections.get(name)?.owner === connection.owner)
+    if (!connection) return;
+    const known = connections.get(name);
+    if (known?.owner === connection.owner && known.title === connection.title)
       return;
     connections.set(name, { ...connection, namespaceUid: uid });
     if (!this.#uids.has(name)) {

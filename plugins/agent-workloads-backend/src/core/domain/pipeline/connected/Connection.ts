@@ -6,6 +6,8 @@ export interface Connection {
   pattern?: string;
   /** Set with `pattern`. It tells a namespace from a deleted one with the same name. */
   namespaceUid?: string;
+  /** With `pattern`: the title in the Namespace's annotation. */
+  title?: string;
   owner: string;
   /** If true, the backend never writes to its Workflows. It then has no approvers, rules or templates, and shows all runs. */
   readOnly?: boolean;

@@ -45,8 +45,10 @@ export function connectByPattern(
     Object.hasOwn(labels, label.key) &&
     (label.value === undefined || labels[label.key] === label.value);
   if (!consents || labels[LABELS.environment] === 'true') return undefined;
+  const title = namespace.annotations?.[ANNOTATIONS.title]?.trim();
   return replacePlaceholders({
     ...entry,
+    ...(title && { title }),
     pattern: entry.namespace,
     namespace: name,
     owner: readNamespaceOwner(namespace) ?? entry.owner,
