@@ -38,6 +38,12 @@ function connect(entry: object, namespace: object) {
   );
 }
 
+it("takes a namespace's title from its annotation", () => {
+  const annotations = { [ANNOTATIONS.title]: 'Billing jobs' };
+  expect(connect({}, { annotations })?.title).toBe('Billing jobs');
+  expect(connect({}, {})).not.toHaveProperty('title');
+});
+
 it.each([
   ['jobs-eu-a', 'jobs-eu-*'],
   ['jobs-a', '*'],

@@ -64,13 +64,19 @@ async function runTimes(
 
 /** A notification that is sent again after a crash replaces the first. One that can't be sent for a day is dropped. */
 async function notifyStarter(
-  { backfills, clock, notifications }: BackfillServices,
+  { backfills, clock, members, notifications }: BackfillServices,
   store: ClusterStore,
   backfill: Backfill,
 ): Promise<void> {
   const ageMs = clock.now().getTime() - Date.parse(backfill.finishedAt ?? '');
-  await notifications
-    .send(buildBackfillNotification(store.name, backfill))
+  const { end } = backfill;
+  await members
+    .loadDisplayNames(end && 'stoppedBy' in end ? [end.stoppedBy] : [])
+    .then(getName =>
+      notifications.send(
+        buildBackfillNotification(store.name, backfill, getName),
+      ),
+    )
     .catch(error => {
       if (ageMs < DAY_MS) throw error;
     });

@@ -287,7 +287,7 @@ describe('Stop', () => {
     await test.advance();
     expect(test.listStarted()).toEqual([FIRST]);
     expect(test.listNotices()).toEqual([
-      `${GRACE} Backfill stopped: backup. 3 times: 1 succeeded, 0 failed, 2 not started. Stopped by user:default/linus.`,
+      `${GRACE} Backfill stopped: backup. 3 times: 1 succeeded, 0 failed, 2 not started. Stopped by linus.`,
     ]);
   });
 

@@ -5,6 +5,7 @@ import { getBackfillState, type Backfill, type BackfillTime } from './Backfill';
 export function buildBackfillNotification(
   cluster: string,
   backfill: Backfill,
+  getName: (ref: string) => string,
 ): Payload & { to: string } {
   const { id, cron, startedBy, times, end } = backfill;
   const count = (state: BackfillTime['state']) =>
@@ -18,7 +19,8 @@ export function buildBackfillNotification(
   ].filter(Boolean);
   const total = times.length === 1 ? '1 time' : `${times.length} times`;
   const reason =
-    end && ('refusal' in end ? end.refusal : `Stopped by ${end.stoppedBy}`);
+    end &&
+    ('refusal' in end ? end.refusal : `Stopped by ${getName(end.stoppedBy)}`);
   const state = getBackfillState(backfill);
   const hasProblem =
     state === 'Aborted' || count('Failed') + count('Unknown') > 0;

@@ -1,5 +1,6 @@
 import type { AuthService } from '@backstage/backend-plugin-api';
 import {
+  isGroupEntity,
   isUserEntity,
   parseEntityRef,
   RELATION_CHILD_OF,
@@ -144,7 +145,9 @@ export class GroupMembership {
     return ref => {
       const person = found.get(lower(ref));
       const profile =
-        person && isUserEntity(person) ? person.spec?.profile : undefined;
+        person && (isUserEntity(person) || isGroupEntity(person))
+          ? person.spec?.profile
+          : undefined;
       return profile?.displayName ?? ref.split('/').at(-1) ?? ref;
     };
   }
