@@ -635,6 +635,21 @@ spec:
                         The backend's seal (an HMAC) on this request. It lets the controller detect and ignore a forged
                         or altered record.
                       maxLength: 64
+                nextWorkflow:
+                  type: object
+                  description: >-
+                    In a connected namespace, the Workflow that the controller is about to create. Storing its name first
+                    ensures that an attempt is never launched twice. Removed once `argoWorkflow` has it.
+                  required: [name, mac]
+                  properties:
+                    name:
+                      type: string
+                      description: The name that the controller has chosen for the Workflow.
+                      maxLength: 63
+                    mac:
+                      type: string
+                      description: The backend's seal (an HMAC) on the name. The controller ignores a name without a valid one.
+                      maxLength: 64
                 argoWorkflow:
                   type: object
                   description: The Argo Workflow that runs the current attempt. Absent until it has been created.
@@ -644,7 +659,8 @@ spec:
                       type: string
                       description: >-
                         The name of the Workflow. The controller builds it from the workload's name and the attempt's
-                        number, such as `refunds-2`. A run started outside Backstage keeps its own name.
+                        number, such as `refunds-2`. In a connected namespace, it adds the start of the workload's UID if
+                        a run in History had that Workflow name. A run started outside Backstage keeps its own name.
                       maxLength: 253
                     namespace:
                       type: string

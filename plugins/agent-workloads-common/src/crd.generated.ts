@@ -356,11 +356,24 @@ export interface AgentWorkloadStatus {
     mac: string;
   };
   /**
+   * In a connected namespace, the Workflow that the controller is about to create. Storing its name first ensures that an attempt is never launched twice. Removed once `argoWorkflow` has it.
+   */
+  nextWorkflow?: {
+    /**
+     * The name that the controller has chosen for the Workflow.
+     */
+    name: string;
+    /**
+     * The backend's seal (an HMAC) on the name. The controller ignores a name without a valid one.
+     */
+    mac: string;
+  };
+  /**
    * The Argo Workflow that runs the current attempt. Absent until it has been created.
    */
   argoWorkflow?: {
     /**
-     * The name of the Workflow. The controller builds it from the workload's name and the attempt's number, such as `refunds-2`. A run started outside Backstage keeps its own name.
+     * The name of the Workflow. The controller builds it from the workload's name and the attempt's number, such as `refunds-2`. In a connected namespace, it adds the start of the workload's UID if a run in History had that Workflow name. A run started outside Backstage keeps its own name.
      */
     name: string;
     /**

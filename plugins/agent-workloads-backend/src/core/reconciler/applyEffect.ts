@@ -12,7 +12,7 @@ import { RESULTS_MOUNT, type RunFile } from '../domain/contract/runFiles';
 import { buildResultsFile } from '../domain/workload/buildRunFiles';
 import { REVIEWS_MOUNT, type Reviews } from '../domain/gate/reviewsFile';
 import type { Effect } from '../domain/workload/planReconcile';
-import { getWorkflowName } from '../domain/run/attempts';
+import { getWorkflowNames } from '../domain/run/workflowNames';
 import type {
   EffectProblem,
   ObservedWorkload,
@@ -57,6 +57,9 @@ export async function applyEffect(
   const { observed } = context;
   const { store, history } = ports;
   switch (effect.type) {
+    case 'storeWorkflowName':
+      await storeWorkflowName(ports, observed);
+      return undefined;
     case 'createWorkflow':
       return createRun(ports, effect, context);
     case 'resolveGate':
@@ -111,12 +114,35 @@ export async function applyEffect(
   }
 }
 
+async function storeWorkflowName(
+  { store }: ReconcilerPorts,
+  { workload, workflowName, attempt, seals }: ObservedWorkload,
+): Promise<void> {
+  await store.replaceStatus(workload, {
+    ...workload.status,
+    nextWorkflow: seals.sealWorkflowName(workflowName, attempt),
+  });
+}
+
+/** True if an earlier release has led in between and launched under the plain name. The cache may not show that yet. */
+async function wasLaunchedUnderPlainName(
+  { store }: ReconcilerPorts,
+  { workload, workflowName, attempt, seals }: ObservedWorkload,
+): Promise<boolean> {
+  const { namespace } = workload.metadata;
+  const { plain: name } = getWorkflowNames(workload, attempt);
+  if (name === workflowName) return false;
+  const existing = await store.readWorkflow({ namespace, name });
+  return Boolean(existing && seals.readStart(existing, attempt));
+}
+
 async function createRun(
   ports: ReconcilerPorts,
   { files, manifest, mounted }: Extract<Effect, { type: 'createWorkflow' }>,
   { observed, signal }: EffectContext,
 ): Promise<EffectProblem | undefined> {
-  const { workload, attempt } = observed;
+  const { workflowName } = observed;
+  if (await wasLaunchedUnderPlainName(ports, observed)) return undefined;
   // The files can't be changed later, so a held attempt must not get them.
   const hold = await admitWrite(ports, observed, 'start', true);
   if (hold) return hold;
@@ -136,12 +162,11 @@ async function createRun(
       )}. The backend will retry`,
     );
   }
-  const name = getWorkflowName(workload, attempt);
-  const results = buildResultsFile({ workflowName: name, mounted, earlier });
+  const results = buildResultsFile({ workflowName, mounted, earlier });
   const reviewFiles = reviews
     ? [
         buildReviewsFile({
-          workflowName: name,
+          workflowName,
           reviews,
           sealer: ports.sealer,
           scope: observed.seals.scope,
@@ -260,7 +285,7 @@ async function archiveAttempt(
 async function createWorkflow(
   { store, logger }: ReconcilerPorts,
   manifest: object,
-  { workload, attempt }: ObservedWorkload,
+  { workload, workflowName: name }: ObservedWorkload,
 ): Promise<Problem | undefined> {
   try {
     const created = await store.createWorkflow(manifest);
@@ -269,7 +294,6 @@ async function createWorkflow(
   } catch (error) {
     if (hasErrorName(error, 'ConflictError')) {
       const { namespace, uid } = workload.metadata;
-      const name = getWorkflowName(workload, attempt);
       const existing = await store.readWorkflow({ namespace, name });
       // A resource quota can also cause a conflict. The next reconcile retries.
       if (!existing) throw error;

@@ -31,7 +31,7 @@ export async function findExternalRun(
   const { workflowRef } = spec.orchestration;
   if (!workflowRef) return undefined;
   const { namespace } = metadata;
-  const current = { attempt: status.attempt ?? 1, nameTaken: false };
+  const current = { attempt: status.attempt ?? 1 };
   const lost = (lostReason: string) => ({ ...current, lostReason });
   // Anybody can write a reference. Only a sealed gate proves that the namespace was connected for this Workflow.
   const wasConnected = () =>

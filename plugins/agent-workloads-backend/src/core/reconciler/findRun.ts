@@ -5,12 +5,12 @@ import {
   isFinalPhase,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Workflow, WorkflowTemplate } from '../domain/argo/types';
-import { getWorkflowName } from '../domain/run/attempts';
+import { getWorkflowNames } from '../domain/run/workflowNames';
 import type {
   AttemptStart,
   WorkloadSeals,
 } from '../domain/workload/seals/WorkloadSeals';
-import type { ClusterStore } from '../kube/ClusterStore';
+import type { ClusterStore, ObjectRef } from '../kube/ClusterStore';
 import { listByLabel } from '../kube/listByLabel';
 import { readWorkflow } from '../domain/run/readWorkflow';
 import { type Run } from '../domain/run/Run';
@@ -27,8 +27,8 @@ export interface FoundRun {
   workflow?: Workflow;
   /** The spec and terms that it started with. Absent without a valid seal. */
   start?: AttemptStart;
-  /** True if a Workflow of another owner has the attempt's name. */
-  nameTaken: boolean;
+  /** Set to the attempt's name if a Workflow of another owner has it. */
+  takenName?: string;
 }
 
 /** Finds the Workflow of an attempt, and proves that it is this workload's. */
@@ -46,9 +46,7 @@ export async function findRun(
     recorded === undefined
       ? start !== undefined
       : workflow?.metadata.uid === recorded;
-  return isOwned
-    ? { workflow, start, nameTaken: false }
-    : { nameTaken: workflow !== undefined };
+  return isOwned ? { workflow, start } : { takenName: workflow?.metadata.name };
 }
 
 /** Finds the attempt that a retry has begun. Only the Workflow records it. */
@@ -89,7 +87,9 @@ export function findUnrecordedAttempt(
     .filter(
       ({ workflow, attempt }) =>
         attempt >= (status?.attempt ?? 1) &&
-        workflow.metadata.name === getWorkflowName(workload, attempt) &&
+        Object.values(getWorkflowNames(workload, attempt)).includes(
+          workflow.metadata.name,
+        ) &&
         seals.readStart(workflow, attempt),
     )
     .map(({ attempt }) => attempt);
@@ -115,10 +115,7 @@ async function getAttemptWorkflow(
   attempt: number,
   original: number,
 ): Promise<Workflow | undefined> {
-  const ref = {
-    namespace: workload.metadata.namespace,
-    name: getWorkflowName(workload, original),
-  };
+  const ref = locateWorkflow(store, workload, original);
   const cached = store.workflows.get(ref);
   const recordedUid = getRecordedWorkflowUid(workload, attempt);
   const matchesStatus =
@@ -127,6 +124,24 @@ async function getAttemptWorkflow(
     (attempt === original || readSuspension(cached)?.attempt === attempt);
   if (matchesStatus || (recordedUid === undefined && !cached)) return cached;
   return store.readWorkflow(ref);
+}
+
+/**
+ * Looks under both names until the status has the Workflow, because an earlier release ignores the stored choice. Any
+ * other name in the status is forged, and must not lead to somebody else's Workflow.
+ */
+function locateWorkflow(
+  store: ClusterStore,
+  workload: AgentWorkload,
+  attempt: number,
+): ObjectRef {
+  const { namespace } = workload.metadata;
+  const { plain, unique } = getWorkflowNames(workload, attempt);
+  const recorded = workload.status?.argoWorkflow?.name;
+  const isUnique =
+    recorded === unique ||
+    (recorded !== plain && store.workflows.get({ namespace, name: unique }));
+  return { namespace, name: isUnique ? unique : plain };
 }
 
 /** The uid of the attempt's Workflow, if an earlier reconcile wrote it to the status. */

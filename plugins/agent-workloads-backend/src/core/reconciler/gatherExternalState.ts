@@ -12,6 +12,7 @@ import { listFailedWorkflowUids, type ArchiveReader } from './readArchive';
 import { openRunFiles } from './runContext';
 import { readSuspension } from '../domain/run/start/suspension';
 import { checkStart } from './checkStart';
+import { chooseWorkflowName } from './chooseWorkflowName';
 
 /** The archive remembers why steps can't start, so that this outlasts their end and a restart. */
 export async function recallStartProblems(
@@ -50,6 +51,7 @@ export async function gatherExternalState(
     ...(stage === 'new' && {
       continues: await listFailedWorkflowUids(history, seals, attempt),
       ...(await checkStart(ports, observed)),
+      ...(await chooseWorkflowName(history, observed)),
     }),
     ...(run?.request &&
       !ports.cachedEvidence &&

@@ -12,6 +12,7 @@ import {
   applyRunChanges,
 } from '../domain/workload/spec';
 import { getConnection } from '../kube/namespaces/getConnection';
+import { getWorkflowNames } from '../domain/run/workflowNames';
 import { computeStage } from '../domain/workload/stage';
 import { createTemplateLookup, findWorkloadTemplate } from '../kube/templates';
 import type { ObjectRef } from '../kube/ClusterStore';
@@ -157,7 +158,10 @@ export async function observe(
     stage,
     problems: [],
     run,
-    nameTaken: found.nameTaken,
+    workflowName:
+      seals.readWorkflowName(workload, attempt) ??
+      getWorkflowNames(workload, attempt).plain,
+    takenName: found.takenName,
     gates: kind.enforcesLimits
       ? gates
       : selectConnectedGates(gates, {

@@ -207,7 +207,7 @@ async function admitOutcomes(
 }
 
 function triggersNextReconcile({ type }: Effect): boolean {
-  return type === 'addFinalizer' || type === 'createWorkflow';
+  return ['addFinalizer', 'storeWorkflowName', 'createWorkflow'].includes(type);
 }
 
 function releasesWorkload(effect: Effect): boolean {

@@ -31,6 +31,8 @@ export function useWorkflowRedirect({
         const attempt = findAttempt(run, name);
         if (attempt !== run.attempt && !params.has('attempt'))
           params.set('attempt', String(attempt));
+        // A later run may have its name.
+        if (archived) params.set('uid', run.uid);
         const place = `/${cluster}/${namespace}/`;
         const path = pathname.replace(place + name, place + run.name);
         return [path, String(params)].filter(Boolean).join('?') + hash;
@@ -40,13 +42,16 @@ export function useWorkflowRedirect({
   );
 }
 
-/** The Workflow of a launched run is named after the run and the attempt. */
+/** The Workflow of a launched run is named after the run and the attempt. After a reused name comes the start of its UID. */
 function findAttempt(
   run: WorkloadSummary,
   workflowName: string,
 ): number | undefined {
   if (run.external)
     return run.external.workflowName === workflowName ? run.attempt : undefined;
-  const [, name, attempt] = /^(.+)-(\d+)$/.exec(workflowName) ?? [];
-  return name === run.name ? Number(attempt) : undefined;
+  if (!workflowName.startsWith(run.name)) return undefined;
+  const [, uidPrefix = '', attempt] =
+    /^(?:-([0-9a-f]{5,8}))?-(\d+)$/.exec(workflowName.slice(run.name.length)) ??
+    [];
+  return attempt && run.uid.startsWith(uidPrefix) ? Number(attempt) : undefined;
 }

@@ -196,6 +196,7 @@ it('replaces no parameter, deadline or TTL', () => {
     template,
     connection: { ...connection, instanceID: 'team' },
     attempt: 1,
+    workflowName: 'deploy-1',
     terms: aGate().terms,
     seals: TEST_SEALS,
     settings: { ...api.services.settings, ttlSecondsAfterCompletion: 60 },

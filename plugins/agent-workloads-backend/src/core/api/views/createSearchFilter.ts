@@ -35,7 +35,10 @@ function createTermFilter(
     const isNamed = workflowRef
       ? workflowNames.includes(workflowRef.name)
       : attempts.some(
-          each => each.name === resource.name && each.attempt <= attempt,
+          each =>
+            each.name === resource.name &&
+            snapshot.uid.startsWith(each.uidPrefix) &&
+            each.attempt <= attempt,
         );
     return (
       isNamed ||

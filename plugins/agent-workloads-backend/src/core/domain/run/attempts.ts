@@ -4,14 +4,6 @@ import {
   type AgentWorkloadStatus,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
-/** Name of an attempt's Workflow. It is deterministic: creating it twice is a conflict and not a second run. */
-export function getWorkflowName(
-  workload: { metadata: { name: string } },
-  attempt: number,
-): string {
-  return `${workload.metadata.name}-${attempt}`;
-}
-
 /** The attempt that created the Workflow in the status. A retry keeps that Workflow, and so that attempt's name and values. */
 export function getOriginalAttempt({
   attempt = 1,

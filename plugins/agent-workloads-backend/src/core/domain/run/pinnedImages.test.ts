@@ -40,6 +40,7 @@ function launch(image?: string): Workflow {
     workload,
     template,
     attempt: 1,
+    workflowName: 'competitors-1',
     terms: aGate().terms,
     environment: { bucket: 'one', ...(image && { change_image: image }) },
     settings: {

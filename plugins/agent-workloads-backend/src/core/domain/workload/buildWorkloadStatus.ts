@@ -74,6 +74,7 @@ export function buildWorkloadStatus(
   return withoutUndefined({
     ...base,
     runRequests,
+    nextWorkflow: observed.run ? undefined : before.nextWorkflow,
     stopRequest: observed.newStopRequest ?? base.stopRequest,
     retriedBy: observed.retriedBy ?? base.retriedBy,
     ...(observed.run && observed.stage !== 'lost'

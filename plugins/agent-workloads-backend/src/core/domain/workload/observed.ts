@@ -104,8 +104,12 @@ export interface ObservedWorkload {
   retried?: boolean;
   /** When to recheck the events of pods that have not started. */
   recheckPodsAt?: Date;
-  /** True if a Workflow of another owner has the attempt's name. */
-  nameTaken: boolean;
+  /** The name under which to create the attempt's Workflow. */
+  workflowName: string;
+  /** True if that name was only just chosen, and so must be stored first. */
+  isNameUnstored?: boolean;
+  /** Set to the attempt's name if a Workflow of another owner has it. */
+  takenName?: string;
   gates: ObservedGate[];
   /** What the steps have reported so far. */
   usage?: ModelUsage;

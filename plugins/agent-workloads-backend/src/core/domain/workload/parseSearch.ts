@@ -1,14 +1,15 @@
 import { toSearchText } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  MAX_WORKFLOW_NAME_LENGTH,
+  type NamedAttempt,
+  parseWorkflowName,
+} from '../run/workflowNames';
 
 /** As in the output of `kubectl get -o name`, and in its short forms. */
 const KIND = /^(?:workflows?(?:\.argoproj\.io)?|wf|pods?)\/(?=\S+$)/i;
 const OBJECT_NAME = /^[a-z0-9][-.a-z0-9]*$/;
 /** The name of a pod starts with that of its Workflow, and ends with a 32-bit hash. */
 const POD_HASH = /-\d{4,10}$/;
-/** The reverse of `getWorkflowName`. */
-const ATTEMPT_NAME = /^(.+)-([1-9]\d{0,5})$/;
-/** Argo's limit, because it puts the name in a label. */
-const MAX_WORKFLOW_NAME_LENGTH = 63;
 /** A row shows a value as `name: value`. */
 const PAIR = /^([\w.-]+)(?:=|:\s+)([^\s=].*)$/s;
 /** People quote a phrase, or paste a value from a command. Any text with the quotes also matches without them. */
@@ -30,7 +31,7 @@ export interface SearchTerm {
   /** The Workflows that the text may name, itself or by one of their pods. */
   workflowNames: string[];
   /** The attempts whose Workflows have these names, if Backstage launched them. */
-  attempts: Array<{ name: string; attempt: number }>;
+  attempts: NamedAttempt[];
 }
 
 /** Each word is a term. To bound the work, the last term holds all the words that are left. */
@@ -56,10 +57,7 @@ function parseTerm(word: string): SearchTerm {
   const workflowNames = [name, ...starts].filter(
     each => OBJECT_NAME.test(each) && each.length <= MAX_WORKFLOW_NAME_LENGTH,
   );
-  const attempts = workflowNames.flatMap(each => {
-    const [, workload, attempt] = ATTEMPT_NAME.exec(each) ?? [];
-    return workload ? { name: workload, attempt: Number(attempt) } : [];
-  });
+  const attempts = workflowNames.flatMap(parseWorkflowName);
   return { text, pair, workflowNames, attempts };
 }
 

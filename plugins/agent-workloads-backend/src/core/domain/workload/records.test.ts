@@ -31,6 +31,7 @@ describe('the Workflow of an attempt', () => {
       workload: aWorkload(overrides),
       template,
       attempt: 2,
+      workflowName: 'competitors-2',
       feedback,
       terms: aGate().terms,
       settings: {

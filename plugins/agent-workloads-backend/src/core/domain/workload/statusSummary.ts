@@ -207,15 +207,14 @@ function buildAcceptedCondition({
 function buildWorkflowCreatedCondition(
   observed: ObservedWorkload,
 ): NewCondition {
-  const { stage, run, workload, effectProblem, nameTaken, problems } = observed;
+  const { stage, run, workload, effectProblem, problems } = observed;
   const condition = conditionBuilder('WorkflowCreated');
   const name =
     run?.name ??
     workload.status?.argoWorkflow?.name ??
     workload.spec.orchestration.workflowRef?.name;
   if (stage !== 'new') return condition('True', 'Created', `Workflow ${name}`);
-  const problem =
-    effectProblem ?? (nameTaken ? buildNameTakenProblem(observed) : undefined);
+  const problem = effectProblem ?? findNameTakenProblem(observed);
   if (problem) {
     const reason = effectProblem?.isHold ? 'Held' : problem.code;
     return condition('False', reason, problem.message);
@@ -229,11 +228,14 @@ function buildWorkflowCreatedCondition(
     : condition('False', 'Creating', 'Creating the Workflow');
 }
 
-function buildNameTakenProblem(observed: ObservedWorkload): Problem {
+function findNameTakenProblem({
+  takenName,
+}: ObservedWorkload): Problem | undefined {
+  if (!takenName) return undefined;
   return {
     code: 'WorkflowNameTaken',
     field: 'metadata.name',
-    message: `Workflow ${observed.workload.metadata.name}-${observed.attempt} exists, but belongs to something else. Delete it, or use another name for the workload`,
+    message: `Workflow ${takenName} exists, but belongs to something else. Delete it, or use another name for the workload`,
   };
 }
 
@@ -365,10 +367,7 @@ function describeControllerState(
     ].join('. ');
   if (observed.effectProblem) return observed.effectProblem.message;
   if (problems.length > 0) return formatProblems(problems);
-  if (!observed.run)
-    return observed.nameTaken
-      ? buildNameTakenProblem(observed).message
-      : undefined;
+  if (!observed.run) return findNameTakenProblem(observed)?.message;
   if (observed.run.nodesProblem) return observed.run.nodesProblem;
   const blocker =
     describeReadOnlyLeftover(observed) ??

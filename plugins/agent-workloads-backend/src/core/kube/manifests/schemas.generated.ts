@@ -337,6 +337,16 @@ export const CRD_SCHEMAS = {
               }
             }
           },
+          "nextWorkflow": {
+            "properties": {
+              "name": {
+                "maxLength": 63
+              },
+              "mac": {
+                "maxLength": 64
+              }
+            }
+          },
           "argoWorkflow": {
             "properties": {
               "name": {

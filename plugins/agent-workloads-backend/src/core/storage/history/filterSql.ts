@@ -108,8 +108,12 @@ function whereMatchesTerm(
   query.andWhere(any => {
     whereContainsText(any, text);
     any.orWhereRaw("pipeline like ? escape '\\'", [pattern]);
-    for (const { name, attempt } of attempts)
-      any.orWhereRaw('(name = ? and attempt >= ?)', [name, attempt]);
+    for (const { name, uidPrefix, attempt } of attempts)
+      any.orWhereRaw('(name = ? and attempt >= ? and workload_uid like ?)', [
+        name,
+        attempt,
+        `${uidPrefix}%`,
+      ]);
     // The search text of a run that started elsewhere ends with its Workflow's name.
     for (const name of workflowNames)
       any.orWhereRaw('(name like ? and search like ?)', [

@@ -30,7 +30,7 @@ import {
 } from '../../gate/planSharedActions';
 import { toKubeTimestamp } from '../../time';
 import type { ObservedWorkload } from '../observed';
-import { getWorkflowName } from '../../run/attempts';
+import { getWorkflowNames } from '../../run/workflowNames';
 import type { Run } from '../../run/Run';
 import { type ShownResolution, toShownResolution } from '../../gate/resolution';
 import {
@@ -451,7 +451,9 @@ function buildResolutionFiles(
       diff: gate.sentBackDiff,
       actionRecords: gate.actionRecords,
       decisions: decisions.slice(0, first + 1),
-      workflowName: getWorkflowName(observed.workload, observed.attempt + 1),
+      // Only the runs of an environment get files.
+      workflowName: getWorkflowNames(observed.workload, observed.attempt + 1)
+        .plain,
     });
   }
   if (resolution.state !== 'Approved') return [];

@@ -24,7 +24,6 @@ import {
   REQUEST_FILE_PLACEHOLDER,
   hasTemplateSyntax,
 } from '../../argo/templateSyntax';
-import { getWorkflowName } from '../../run/attempts';
 import type { WorkloadSeals } from '../seals/WorkloadSeals';
 import type { Target } from '../../pipeline/target';
 import type { Lineage } from '../lineage';
@@ -55,6 +54,7 @@ export interface BuildWorkflowOptions {
   workload: AgentWorkload;
   template: WorkflowTemplate;
   attempt: number;
+  workflowName: string;
   feedback?: string;
   /** Uids of the Workflows whose stored results this attempt can use. */
   continues?: readonly string[];
@@ -159,7 +159,7 @@ export function buildWorkflow(options: BuildWorkflowOptions): object {
     apiVersion: ARGO_API_VERSION,
     kind: 'Workflow',
     metadata: {
-      name: getWorkflowName(workload, attempt),
+      name: options.workflowName,
       namespace,
       labels: {
         [LABELS.workload]: name,

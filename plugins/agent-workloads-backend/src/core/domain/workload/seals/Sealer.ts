@@ -11,6 +11,7 @@ export type SealKind =
   | 'schedule-requester'
   | 'scheduled-by'
   | 'attempt'
+  | 'workflow-name'
   | 'run-kind'
   | 'suspension'
   | 'cron-suspension'

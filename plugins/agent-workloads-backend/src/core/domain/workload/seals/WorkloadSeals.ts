@@ -235,6 +235,17 @@ export class WorkloadSeals {
     return scheduleUid ? `schedule-${scheduleUid}` : `workload-${workloadUid}`;
   }
 
+  /** The name that the controller has chosen for this attempt's Workflow. */
+  readWorkflowName(
+    { status }: AgentWorkload,
+    attempt: number,
+  ): string | undefined {
+    const stored = status?.nextWorkflow;
+    return stored && this.#verify('workflow-name', { ...stored, attempt })
+      ? stored.name
+      : undefined;
+  }
+
   /** Undefined if the annotation is missing or was changed. */
   readStart(
     { metadata }: Pick<Workflow, 'metadata'>,
@@ -372,6 +383,13 @@ export class WorkloadSeals {
   /** Seals a request to end an attempt. */
   sealStopRequest(request: Omit<StopRequest, 'mac'>): StopRequest {
     return { ...request, mac: this.#seal('stop-request', request) };
+  }
+
+  sealWorkflowName(
+    name: string,
+    attempt: number,
+  ): AgentWorkloadStatus['nextWorkflow'] {
+    return { name, mac: this.#seal('workflow-name', { name, attempt }) };
   }
 
   /** Builds the annotation with what an attempt starts with. */
