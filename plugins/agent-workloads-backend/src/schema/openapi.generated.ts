@@ -12989,6 +12989,10 @@ export const spec = {
                 "policy": {
                   "type": "string",
                   "description": "The Rego source of this version."
+                },
+                "tests": {
+                  "type": "string",
+                  "description": "The Rego source of this version's tests. Absent for versions saved before 0.9.0."
                 }
               }
             }

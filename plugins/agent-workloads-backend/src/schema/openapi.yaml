@@ -3531,6 +3531,7 @@ components:
               author: { type: string, description: The entity ref of the user who saved this version. }
               revision: { type: string, description: Identifies the policy text of this version. }
               policy: { type: string, description: The Rego source of this version. }
+              tests: { type: string, description: The Rego source of this version's tests. Absent for versions saved before 0.9.0. }
         leftOvers:
           type: array
           description: 'Policies that are still stored in this namespace, although their pipeline was deleted or renamed. To move one to this pipeline, save its `text` and `tests` with `putPolicy`, and set `replaces` to its `pipeline`. Absent if there are none.'

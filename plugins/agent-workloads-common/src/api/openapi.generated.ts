@@ -4502,6 +4502,8 @@ export interface components {
                 revision: string;
                 /** @description The Rego source of this version. */
                 policy: string;
+                /** @description The Rego source of this version's tests. Absent for versions saved before 0.9.0. */
+                tests?: string;
             }[];
             /** @description Policies that are still stored in this namespace, although their pipeline was deleted or renamed. To move one to this pipeline, save its `text` and `tests` with `putPolicy`, and set `replaces` to its `pipeline`. Absent if there are none. */
             leftOvers?: {

@@ -1,5 +1,8 @@
 import Button from '@material-ui/core/Button';
-import type { PipelinePolicy } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  PipelinePolicy,
+  PolicyDraft,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { DividedList } from '../shared/components/DividedList';
 import { EntityLink } from '../shared/components/EntityLink';
 import { Muted } from '../shared/components/Muted';
@@ -11,7 +14,7 @@ import { useText } from '../shared/hooks/useText';
 export const PolicyChanges = (props: {
   policy: Pick<PipelinePolicy, 'changes' | 'revision'>;
   /** Undefined if the user can't change the policy. */
-  onLoad?(text: string): void;
+  onLoad?(version: Partial<PolicyDraft>): void;
 }) => {
   const { policy: saved, onLoad } = props;
   const { changes, revision: current } = saved;
@@ -25,7 +28,7 @@ export const PolicyChanges = (props: {
       )}
       {changes.length === 0 && t('policy.changes.none')}
       <DividedList>
-        {changes.map(({ at, author, revision, policy }) => (
+        {changes.map(({ at, author, revision, policy, tests }) => (
           <li key={at + revision}>
             <EntityLink entityRef={author} />{' '}
             {t(policy ? 'policy.changes.changed' : 'policy.changes.removed')}{' '}
@@ -36,7 +39,12 @@ export const PolicyChanges = (props: {
                 <Button
                   size="small"
                   color="primary"
-                  onClick={() => onLoad(policy)}
+                  onClick={() =>
+                    onLoad({
+                      text: policy,
+                      ...(tests !== undefined && { tests }),
+                    })
+                  }
                 >
                   {t('policy.changes.load')}
                 </Button>

@@ -219,7 +219,7 @@ export const PolicyEditor = (props: {
           {(isOpen || saved.changes.length > 0) && (
             <PolicyChanges
               policy={saved}
-              onLoad={mayEdit ? text => startEditing({ text }) : undefined}
+              onLoad={mayEdit ? startEditing : undefined}
             />
           )}
         </div>

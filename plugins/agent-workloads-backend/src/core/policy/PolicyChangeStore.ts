@@ -10,6 +10,8 @@ export interface PolicyChange {
   revision: string;
   /** The new text. Empty if the author removed the policy. */
   policy: string;
+  /** Unknown for a change that an earlier release stored. */
+  tests?: string;
 }
 
 /** The most recent changes are enough to show who shaped a policy. */
@@ -26,13 +28,13 @@ export class PolicyChangeStore {
   async add(
     clusterUid: string,
     { namespace, pipeline }: PipelineKey,
-    { at, author, revision, policy }: PolicyChange,
+    { at, author, revision, policy, tests }: PolicyChange,
     origins: RuleOrigins = {},
   ): Promise<void> {
     const where = { cluster_uid: clusterUid, namespace, pipeline };
     const rules =
       Object.keys(origins).length > 0 ? JSON.stringify(origins) : null;
-    const change = { at, author, revision, policy, rules };
+    const change = { at, author, revision, policy, tests, rules };
     await this.#db('policy_changes').insert(
       toStorableRow({ ...where, ...change }),
     );
@@ -95,10 +97,11 @@ export class PolicyChangeStore {
     clusterUid: string,
     { namespace, pipeline }: PipelineKey,
   ): Promise<PolicyChange[]> {
-    return this.#db('policy_changes')
+    const rows = await this.#db('policy_changes')
       .where({ cluster_uid: clusterUid, namespace, pipeline })
       .orderBy('id', 'desc')
       .limit(MAX_LISTED_CHANGES)
-      .select('at', 'author', 'revision', 'policy');
+      .select('at', 'author', 'revision', 'policy', 'tests');
+    return rows.map(row => ({ ...row, tests: row.tests ?? undefined }));
   }
 }

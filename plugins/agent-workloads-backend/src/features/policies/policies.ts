@@ -172,7 +172,7 @@ export async function writePolicy(
   await policyChanges.add(
     store.clusterUid,
     key,
-    { at, author: userEntityRef, revision, policy: text },
+    { at, author: userEntityRef, revision, policy: text, tests },
     origins,
   );
   await context.execution.wakeUps.add('pipeline', ref);

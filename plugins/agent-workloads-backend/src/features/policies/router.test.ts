@@ -112,7 +112,7 @@ it('saves the policy of a pipeline, and records who changed it', async () => {
     text: limit(100),
     tests: TESTS,
     revision: expect.stringMatching(/^sha256:/),
-    changes: [{ author: 'user:default/ada', policy: limit(100) }],
+    changes: [{ author: 'user:default/ada', policy: limit(100), tests: TESTS }],
   });
   const { files } = await api.store.readPolicies('demo');
   expect(Object.keys(files)).toEqual([
