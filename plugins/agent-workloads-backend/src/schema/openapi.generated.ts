@@ -1507,10 +1507,34 @@ export const spec = {
             }
           },
           {
+            "name": "by",
+            "in": "query",
+            "allowReserved": true,
+            "description": "Returns only the gates that the user with this entity ref decided, or with `policy` the automatic decisions.",
+            "schema": {
+              "type": "string",
+              "maxLength": 512
+            }
+          },
+          {
+            "name": "shown",
+            "in": "query",
+            "allowReserved": true,
+            "explode": true,
+            "description": "Returns only gates with one of these outcomes, as the UI displays them: their `standing`, or else their `outcome`.",
+            "schema": {
+              "type": "array",
+              "maxItems": 12,
+              "items": {
+                "$ref": "#/components/schemas/ShownGateState"
+              }
+            }
+          },
+          {
             "name": "q",
             "in": "query",
             "allowReserved": true,
-            "description": "Returns only the gates whose attempt matches this text, as in `GET /workloads`. One request searches at most 1,000 gates, so a page can be empty and still have a `nextCursor`.",
+            "description": "Returns only the gates that match this text by their name, values, answers or people, or whose attempt does, as in `GET /workloads`. One request filters at most 1,000 gates, so a page can be empty and still have a `nextCursor`.",
             "schema": {
               "type": "string",
               "maxLength": 200
@@ -1520,7 +1544,7 @@ export const spec = {
             "name": "withRuns",
             "in": "query",
             "allowReserved": true,
-            "description": "If true, each gate has its `run`.",
+            "description": "If true, each gate has its `run` and its `parameters`.",
             "schema": {
               "type": "boolean"
             }
@@ -2697,7 +2721,7 @@ export const spec = {
             "name": "q",
             "in": "query",
             "allowReserved": true,
-            "description": "Returns only workloads of which one attempt matches every word: their name, objective, pipeline or scheduled time contains it, or they have an Argo Workflow or a pod with this name. The eighth word and all after it count as one phrase. The scheduled time is in the run's `timeZone`, such as `2027-01-06 02:00 Europe/Berlin`. `workflow/NAME` finds the run of exactly that Workflow. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked. `name=value` and `name: value` match that parameter with that whole value or its first words. Right after an upgrade, a search can answer 503 until the backend has indexed the attempts that version 0.7 or earlier archived.",
+            "description": "Returns only workloads of which one attempt matches every word: their name, objective, pipeline or scheduled time contains it, or they have an Argo Workflow or a pod with this name. With `waitingForMe`, a word also matches a waiting gate's name or values, the requester or the target. The eighth word and all after it count as one phrase. The scheduled time is in the run's `timeZone`, such as `2027-01-06 02:00 Europe/Berlin`. `workflow/NAME` finds the run of exactly that Workflow. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked. `name=value` and `name: value` match that parameter with that whole value or its first words. Right after an upgrade, a search can answer 503 until the backend has indexed the attempts that version 0.7 or earlier archived.",
             "schema": {
               "type": "string",
               "maxLength": 200
@@ -7042,6 +7066,33 @@ export const spec = {
           "Stopped"
         ]
       },
+      "ShownGateState": {
+        "type": "string",
+        "enum": [
+          "Waiting",
+          "Approved",
+          "Changed",
+          "NothingApproved",
+          "NothingProposed",
+          "Revoked",
+          "Answered",
+          "SentBack",
+          "Rejected",
+          "TimedOut",
+          "Bypassed",
+          "Cancelled"
+        ],
+        "description": "The status that the UI displays for a gate. Besides the values of `GateState`, it tells these apart. `Changed`: approved with edited or excluded actions. `NothingApproved`: approved with every action excluded. `NothingProposed`: auto-approved without any action. `Revoked`: approved, but taken back later. `SentBack`: rejected with a request for changes."
+      },
+      "GateOutcome": {
+        "type": "string",
+        "enum": [
+          "SentBack",
+          "NothingApproved",
+          "Revoked"
+        ],
+        "description": "How the run's gates ended, if its state would mislead. The UI then shows this instead. The values are those of `ShownGateState`."
+      },
       "GateState": {
         "type": "string",
         "enum": [
@@ -9176,6 +9227,9 @@ export const spec = {
           "standing": {
             "$ref": "#/components/schemas/Standing"
           },
+          "gateOutcome": {
+            "$ref": "#/components/schemas/GateOutcome"
+          },
           "wait": {
             "$ref": "#/components/schemas/RunWait"
           },
@@ -10150,6 +10204,9 @@ export const spec = {
           "standing": {
             "$ref": "#/components/schemas/Standing"
           },
+          "gateOutcome": {
+            "$ref": "#/components/schemas/GateOutcome"
+          },
           "startedAt": {
             "type": "string",
             "format": "date-time",
@@ -10203,6 +10260,14 @@ export const spec = {
           },
           "state": {
             "$ref": "#/components/schemas/GateState"
+          },
+          "standing": {
+            "description": "A more specific outcome, which the UI shows instead of `state`. Absent if they are the same.",
+            "allOf": [
+              {
+                "$ref": "#/components/schemas/ShownGateState"
+              }
+            ]
           },
           "reason": {
             "type": "string",
@@ -10439,6 +10504,10 @@ export const spec = {
               "type": "string"
             },
             "description": "What the gate still needs before it is approved, such as another approval, as text for display."
+          },
+          "nobodyLeft": {
+            "type": "string",
+            "description": "Present if the gate needs an approval that nobody in the catalog can give. Says whose, and what to do, as text for display."
           },
           "approverProblems": {
             "type": "array",
@@ -12470,6 +12539,21 @@ export const spec = {
             ],
             "description": "The final decision. `Answered` means that approvers supplied a suspend step's outputs, `TimedOut` that the gate expired without enough approvals, and `Bypassed` that the run was resumed or retried past it in Argo."
           },
+          "standing": {
+            "description": "A more specific outcome, which the UI shows instead of `outcome`. Absent if they are the same.",
+            "allOf": [
+              {
+                "$ref": "#/components/schemas/ShownGateState"
+              }
+            ]
+          },
+          "parameters": {
+            "type": "array",
+            "items": {
+              "$ref": "#/components/schemas/Parameter"
+            },
+            "description": "In a connected namespace, the masked inputs of the gate and of the step groups around it. Returned with `withRuns=true` and the permission `agentworkload.artifact.read`."
+          },
           "answers": {
             "type": "object",
             "additionalProperties": {
@@ -12686,6 +12770,18 @@ export const spec = {
           "changed": {
             "type": "integer",
             "description": "The number of gates that people sent back, or approved with edited or excluded actions."
+          },
+          "sentBack": {
+            "type": "integer",
+            "description": "How many of the `changed` gates were sent back. Absent if zero."
+          },
+          "nothingApproved": {
+            "type": "integer",
+            "description": "How many of the `changed` gates were approved with every action excluded. Absent if zero."
+          },
+          "revoked": {
+            "type": "integer",
+            "description": "How many of the approvals in the other figures were revoked later. Absent if zero."
           },
           "rejected": {
             "type": "integer",

@@ -422,8 +422,10 @@ paths:
         - { name: cluster, in: query, allowReserved: true, description: Returns only results from the cluster with this name., schema: { type: string, maxLength: 63 } }
         - { name: namespace, in: query, allowReserved: true, description: Returns only results from this Kubernetes namespace., schema: { type: string, maxLength: 63 } }
         - { name: pipeline, in: query, allowReserved: true, description: Returns only results for the pipeline with this name., schema: { type: string, maxLength: 253 } }
-        - { name: q, in: query, allowReserved: true, description: "Returns only the gates whose attempt matches this text, as in `GET /workloads`. One request searches at most 1,000 gates, so a page can be empty and still have a `nextCursor`.", schema: { type: string, maxLength: 200 } }
-        - { name: withRuns, in: query, allowReserved: true, description: 'If true, each gate has its `run`.', schema: { type: boolean } }
+        - { name: by, in: query, allowReserved: true, description: "Returns only the gates that the user with this entity ref decided, or with `policy` the automatic decisions.", schema: { type: string, maxLength: 512 } }
+        - { name: shown, in: query, allowReserved: true, explode: true, description: "Returns only gates with one of these outcomes, as the UI displays them: their `standing`, or else their `outcome`.", schema: { type: array, maxItems: 12, items: { $ref: '#/components/schemas/ShownGateState' } } }
+        - { name: q, in: query, allowReserved: true, description: "Returns only the gates that match this text by their name, values, answers or people, or whose attempt does, as in `GET /workloads`. One request filters at most 1,000 gates, so a page can be empty and still have a `nextCursor`.", schema: { type: string, maxLength: 200 } }
+        - { name: withRuns, in: query, allowReserved: true, description: 'If true, each gate has its `run` and its `parameters`.', schema: { type: boolean } }
       responses:
         '200':
           description: "The decided or expired gates that the caller may read, newest first. Cancelled gates are not listed."
@@ -734,7 +736,7 @@ paths:
         - { name: mine, in: query, allowReserved: true, description: 'If true, returns only workloads whose latest attempt the caller started, or that the caller or one of their groups owns.', schema: { type: boolean } }
         - { name: startedByMe, in: query, allowReserved: true, description: "If true, returns only workloads whose latest attempt the caller started, and runs that they submitted in Argo, according to its labels.", schema: { type: boolean } }
         - { name: waitingForMe, in: query, allowReserved: true, description: "If true, returns only workloads with a waiting gate that the caller can decide. If false, only those with a waiting gate that the caller can't decide.", schema: { type: boolean } }
-        - { name: q, in: query, allowReserved: true, description: "Returns only workloads of which one attempt matches every word: their name, objective, pipeline or scheduled time contains it, or they have an Argo Workflow or a pod with this name. The eighth word and all after it count as one phrase. The scheduled time is in the run's `timeZone`, such as `2027-01-06 02:00 Europe/Berlin`. `workflow/NAME` finds the run of exactly that Workflow. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked. `name=value` and `name: value` match that parameter with that whole value or its first words. Right after an upgrade, a search can answer 503 until the backend has indexed the attempts that version 0.7 or earlier archived.", schema: { type: string, maxLength: 200 } }
+        - { name: q, in: query, allowReserved: true, description: "Returns only workloads of which one attempt matches every word: their name, objective, pipeline or scheduled time contains it, or they have an Argo Workflow or a pod with this name. With `waitingForMe`, a word also matches a waiting gate's name or values, the requester or the target. The eighth word and all after it count as one phrase. The scheduled time is in the run's `timeZone`, such as `2027-01-06 02:00 Europe/Berlin`. `workflow/NAME` finds the run of exactly that Workflow. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked. `name=value` and `name: value` match that parameter with that whole value or its first words. Right after an upgrade, a search can answer 503 until the backend has indexed the attempts that version 0.7 or earlier archived.", schema: { type: string, maxLength: 200 } }
         - { name: withParameters, in: query, allowReserved: true, description: 'If true, the workloads of connected namespaces have their `parameters`.', schema: { type: boolean } }
         - { name: sort, in: query, allowReserved: true, description: 'The field to sort by. A leading `-` sorts in descending order. With `-began`, the workload whose latest attempt began last comes first.', schema: { type: string, enum: [created, -created, began, -began, name, -name, owner, -owner, pipeline, -pipeline, state, -state, deadline, -deadline], default: -created } }
         - { name: cursor, in: query, allowReserved: true, description: The `nextCursor` of the previous page. Omit it to get the first page., schema: { type: string, maxLength: 1024 } }
@@ -1843,6 +1845,8 @@ components:
       description: "A more specific status, which the UI shows instead of the run's `state`. `Retrying`: Argo is retrying a failed step. `Blocked`: the run or one of its steps can't start. `Differs`: the run completed, but did not do exactly what was approved. `NothingFound`: the run completed, and the agent proposed nothing. `Stopped`: somebody stopped the run. `Expired`: a gate didn't get all required approvals in time."
       enum: [Retrying, Blocked, Differs, NothingFound, Stopped, Expired]
     ShownState: { type: string, description: 'The status that the UI displays for a run: its `standing` if it has one, and otherwise its `state`.', enum: [Pending, Running, Retrying, Blocked, Suspended, Completed, Differs, NothingFound, Failed, Rejected, Expired, Stopped] }
+    ShownGateState: { type: string, enum: [Waiting, Approved, Changed, NothingApproved, NothingProposed, Revoked, Answered, SentBack, Rejected, TimedOut, Bypassed, Cancelled], description: "The status that the UI displays for a gate. Besides the values of `GateState`, it tells these apart. `Changed`: approved with edited or excluded actions. `NothingApproved`: approved with every action excluded. `NothingProposed`: auto-approved without any action. `Revoked`: approved, but taken back later. `SentBack`: rejected with a request for changes." }
+    GateOutcome: { type: string, enum: [SentBack, NothingApproved, Revoked], description: "How the run's gates ended, if its state would mislead. The UI then shows this instead. The values are those of `ShownGateState`." }
     GateState: { type: string, enum: [Waiting, Approved, Answered, Rejected, TimedOut, Bypassed, Cancelled], description: "Whether a gate is waiting, or how it ended. `Answered`: approvers entered the values that a team's own Argo suspend step asks for. `TimedOut`: the deadline passed before it had all required approvals. `Bypassed`: somebody ended the step outside Backstage. `Cancelled`: the run ended or was deleted first." }
     SetupReport:
       type: object
@@ -2440,6 +2444,7 @@ components:
         phase: { $ref: '#/components/schemas/Phase' }
         state: { $ref: '#/components/schemas/WorkloadState' }
         standing: { $ref: '#/components/schemas/Standing' }
+        gateOutcome: { $ref: '#/components/schemas/GateOutcome' }
         wait: { $ref: '#/components/schemas/RunWait' }
         cronRuns:
           type: object
@@ -2727,6 +2732,7 @@ components:
         phase: { $ref: '#/components/schemas/Phase' }
         state: { $ref: '#/components/schemas/WorkloadState' }
         standing: { $ref: '#/components/schemas/Standing' }
+        gateOutcome: { $ref: '#/components/schemas/GateOutcome' }
         startedAt: { type: string, format: date-time, description: When the attempt started. Absent until then. }
         finishedAt: { type: string, format: date-time, description: When the attempt ended. Absent until then. }
     Gate:
@@ -2740,6 +2746,7 @@ components:
         beforeStart: { type: boolean, description: "True for a start gate, at which the whole Workflow waits before it starts or is retried. It expires only if the Workflow has a lock." }
         attempt: { type: integer, description: "The number of the workload's attempt, starting at 1. Each rerun is a new attempt." }
         state: { $ref: '#/components/schemas/GateState' }
+        standing: { description: 'A more specific outcome, which the UI shows instead of `state`. Absent if they are the same.', allOf: [{ $ref: '#/components/schemas/ShownGateState' }] }
         reason: { type: string, description: Why the gate is in its current state. }
         openedAt: { type: string, format: date-time, description: When the run reached the gate and began to wait. }
         title: { type: string, description: "The gate's name prefixed with its enclosing step groups, such as `eu / approve`. Absent if it would equal `name`." }
@@ -2801,6 +2808,7 @@ components:
         given: { type: array, items: { type: string }, description: The entity refs of the users whose approvals currently count. }
         outdated: { type: array, items: { type: string }, description: 'The users whose approvals no longer count, because the policy now requires approval for an action that it allowed when they reviewed the gate. They can approve again.' }
         missing: { type: array, items: { type: string }, description: 'What the gate still needs before it is approved, such as another approval, as text for display.' }
+        nobodyLeft: { type: string, description: 'Present if the gate needs an approval that nobody in the catalog can give. Says whose, and what to do, as text for display.' }
         approverProblems: { type: array, items: { type: string }, description: "Problems with the configured approvers, such as a group that isn't in the catalog. Present only while the gate waits for approvers." }
         viewer:
           type: object
@@ -3375,6 +3383,8 @@ components:
         nodeId: { type: string, description: 'The Argo node ID of the gate, which identifies it within its run.' }
         attempt: { type: integer, description: "The number of the workload's attempt, starting at 1. Each rerun is a new attempt." }
         outcome: { type: string, enum: [Approved, Answered, Rejected, TimedOut, Bypassed], description: "The final decision. `Answered` means that approvers supplied a suspend step's outputs, `TimedOut` that the gate expired without enough approvals, and `Bypassed` that the run was resumed or retried past it in Argo." }
+        standing: { description: 'A more specific outcome, which the UI shows instead of `outcome`. Absent if they are the same.', allOf: [{ $ref: '#/components/schemas/ShownGateState' }] }
+        parameters: { type: array, items: { $ref: '#/components/schemas/Parameter' }, description: "In a connected namespace, the masked inputs of the gate and of the step groups around it. Returned with `withRuns=true` and the permission `agentworkload.artifact.read`." }
         answers: { type: object, additionalProperties: { type: string }, description: "The values that approvers entered for a suspend step's outputs, by output name." }
         by: { type: array, description: 'Who decided: the entity refs of users, or `policy` for an automatic decision.', items: { type: string } }
         at: { type: string, format: date-time, description: When the gate was decided or expired. }
@@ -3430,6 +3440,9 @@ components:
         answered: { type: integer, description: The number of gates at which people supplied a suspend step's outputs. Absent if zero. }
         bypassed: { type: integer, description: The number of gates that a run went around in Argo. Absent if zero. }
         changed: { type: integer, description: 'The number of gates that people sent back, or approved with edited or excluded actions.' }
+        sentBack: { type: integer, description: 'How many of the `changed` gates were sent back. Absent if zero.' }
+        nothingApproved: { type: integer, description: 'How many of the `changed` gates were approved with every action excluded. Absent if zero.' }
+        revoked: { type: integer, description: 'How many of the approvals in the other figures were revoked later. Absent if zero.' }
         rejected: { type: integer, description: The number of gates that people rejected. }
         expired: { type: integer, description: The number of gates that expired without enough approvals. }
         merged: { type: integer, description: 'The number of pull requests that were merged, counted on the day of the merge. Absent if zero.' }

@@ -50,6 +50,17 @@ export type WorkloadState = Schemas['WorkloadState'];
  */
 export type Standing = Schemas['Standing'];
 /**
+ * The status that the UI shows for a gate: its state, or a more specific outcome such as `SentBack` or `Revoked`.
+ * @public
+ */
+export type ShownGateState = Schemas['ShownGateState'];
+/**
+ * The outcome of a gate that the UI shows instead of its run's state: `SentBack`, `NothingApproved` (approvers excluded
+ * every action) or `Revoked`.
+ * @public
+ */
+export type GateOutcome = Schemas['GateOutcome'];
+/**
  * The current activity of several pipelines: for each one, its unfinished runs and how its latest runs ended.
  * @public
  */

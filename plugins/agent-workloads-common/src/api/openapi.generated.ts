@@ -2176,6 +2176,16 @@ export interface components {
          */
         ShownState: "Pending" | "Running" | "Retrying" | "Blocked" | "Suspended" | "Completed" | "Differs" | "NothingFound" | "Failed" | "Rejected" | "Expired" | "Stopped";
         /**
+         * @description The status that the UI displays for a gate. Besides the values of `GateState`, it tells these apart. `Changed`: approved with edited or excluded actions. `NothingApproved`: approved with every action excluded. `NothingProposed`: auto-approved without any action. `Revoked`: approved, but taken back later. `SentBack`: rejected with a request for changes.
+         * @enum {string}
+         */
+        ShownGateState: "Waiting" | "Approved" | "Changed" | "NothingApproved" | "NothingProposed" | "Revoked" | "Answered" | "SentBack" | "Rejected" | "TimedOut" | "Bypassed" | "Cancelled";
+        /**
+         * @description How the run's gates ended, if its state would mislead. The UI then shows this instead. The values are those of `ShownGateState`.
+         * @enum {string}
+         */
+        GateOutcome: "SentBack" | "NothingApproved" | "Revoked";
+        /**
          * @description Whether a gate is waiting, or how it ended. `Answered`: approvers entered the values that a team's own Argo suspend step asks for. `TimedOut`: the deadline passed before it had all required approvals. `Bypassed`: somebody ended the step outside Backstage. `Cancelled`: the run ended or was deleted first.
          * @enum {string}
          */
@@ -2998,6 +3008,7 @@ export interface components {
             phase: components["schemas"]["Phase"];
             state: components["schemas"]["WorkloadState"];
             standing?: components["schemas"]["Standing"];
+            gateOutcome?: components["schemas"]["GateOutcome"];
             wait?: components["schemas"]["RunWait"];
             /** @description The matching runs of a CronWorkflow that this one stands for, including itself. Only in a list with `groupCronWorkflows`. */
             cronRuns?: {
@@ -3396,6 +3407,7 @@ export interface components {
             phase: components["schemas"]["Phase"];
             state: components["schemas"]["WorkloadState"];
             standing?: components["schemas"]["Standing"];
+            gateOutcome?: components["schemas"]["GateOutcome"];
             /**
              * Format: date-time
              * @description When the attempt started. Absent until then.
@@ -3420,6 +3432,8 @@ export interface components {
             /** @description The number of the workload's attempt, starting at 1. Each rerun is a new attempt. */
             attempt: number;
             state: components["schemas"]["GateState"];
+            /** @description A more specific outcome, which the UI shows instead of `state`. Absent if they are the same. */
+            standing?: components["schemas"]["ShownGateState"];
             /** @description Why the gate is in its current state. */
             reason?: string;
             /**
@@ -3532,6 +3546,8 @@ export interface components {
             outdated?: string[];
             /** @description What the gate still needs before it is approved, such as another approval, as text for display. */
             missing: string[];
+            /** @description Present if the gate needs an approval that nobody in the catalog can give. Says whose, and what to do, as text for display. */
+            nobodyLeft?: string;
             /** @description Problems with the configured approvers, such as a group that isn't in the catalog. Present only while the gate waits for approvers. */
             approverProblems?: string[];
             /** @description What the caller may do at this gate, so that a UI can disable the other options. */
@@ -4307,6 +4323,10 @@ export interface components {
              * @enum {string}
              */
             outcome: "Approved" | "Answered" | "Rejected" | "TimedOut" | "Bypassed";
+            /** @description A more specific outcome, which the UI shows instead of `outcome`. Absent if they are the same. */
+            standing?: components["schemas"]["ShownGateState"];
+            /** @description In a connected namespace, the masked inputs of the gate and of the step groups around it. Returned with `withRuns=true` and the permission `agentworkload.artifact.read`. */
+            parameters?: components["schemas"]["Parameter"][];
             /** @description The values that approvers entered for a suspend step's outputs, by output name. */
             answers?: {
                 [key: string]: string;
@@ -4393,6 +4413,12 @@ export interface components {
             bypassed?: number;
             /** @description The number of gates that people sent back, or approved with edited or excluded actions. */
             changed: number;
+            /** @description How many of the `changed` gates were sent back. Absent if zero. */
+            sentBack?: number;
+            /** @description How many of the `changed` gates were approved with every action excluded. Absent if zero. */
+            nothingApproved?: number;
+            /** @description How many of the approvals in the other figures were revoked later. Absent if zero. */
+            revoked?: number;
             /** @description The number of gates that people rejected. */
             rejected: number;
             /** @description The number of gates that expired without enough approvals. */
@@ -6768,9 +6794,13 @@ export interface operations {
                 namespace?: string;
                 /** @description Returns only results for the pipeline with this name. */
                 pipeline?: string;
-                /** @description Returns only the gates whose attempt matches this text, as in `GET /workloads`. One request searches at most 1,000 gates, so a page can be empty and still have a `nextCursor`. */
+                /** @description Returns only the gates that the user with this entity ref decided, or with `policy` the automatic decisions. */
+                by?: string;
+                /** @description Returns only gates with one of these outcomes, as the UI displays them: their `standing`, or else their `outcome`. */
+                shown?: components["schemas"]["ShownGateState"][];
+                /** @description Returns only the gates that match this text by their name, values, answers or people, or whose attempt does, as in `GET /workloads`. One request filters at most 1,000 gates, so a page can be empty and still have a `nextCursor`. */
                 q?: string;
-                /** @description If true, each gate has its `run`. */
+                /** @description If true, each gate has its `run` and its `parameters`. */
                 withRuns?: boolean;
             };
             header?: never;
@@ -7321,7 +7351,7 @@ export interface operations {
                 startedByMe?: boolean;
                 /** @description If true, returns only workloads with a waiting gate that the caller can decide. If false, only those with a waiting gate that the caller can't decide. */
                 waitingForMe?: boolean;
-                /** @description Returns only workloads of which one attempt matches every word: their name, objective, pipeline or scheduled time contains it, or they have an Argo Workflow or a pod with this name. The eighth word and all after it count as one phrase. The scheduled time is in the run's `timeZone`, such as `2027-01-06 02:00 Europe/Berlin`. `workflow/NAME` finds the run of exactly that Workflow. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked. `name=value` and `name: value` match that parameter with that whole value or its first words. Right after an upgrade, a search can answer 503 until the backend has indexed the attempts that version 0.7 or earlier archived. */
+                /** @description Returns only workloads of which one attempt matches every word: their name, objective, pipeline or scheduled time contains it, or they have an Argo Workflow or a pod with this name. With `waitingForMe`, a word also matches a waiting gate's name or values, the requester or the target. The eighth word and all after it count as one phrase. The scheduled time is in the run's `timeZone`, such as `2027-01-06 02:00 Europe/Berlin`. `workflow/NAME` finds the run of exactly that Workflow. With the permission `agentworkload.artifact.read`, it also searches the Workflow's title, and the parameter values of up to 200 characters in which nothing is masked. `name=value` and `name: value` match that parameter with that whole value or its first words. Right after an upgrade, a search can answer 503 until the backend has indexed the attempts that version 0.7 or earlier archived. */
                 q?: string;
                 /** @description If true, the workloads of connected namespaces have their `parameters`. */
                 withParameters?: boolean;

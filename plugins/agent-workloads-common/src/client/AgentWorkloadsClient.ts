@@ -12,6 +12,7 @@ import type {
   TargetPullRequest,
   ClusterView,
   DecidedGate,
+  ShownGateState,
   DecisionRequest,
   EmergencyStop,
   EmergencyStopList,
@@ -427,6 +428,8 @@ export class AgentWorkloadsClient {
       cluster?: string;
       namespace?: string;
       pipeline?: string;
+      by?: string;
+      shown?: ShownGateState[];
       q?: string;
       withRuns?: boolean;
     },

@@ -606,9 +606,12 @@ export const gateMessages = {
     withdraw: 'Withdraw my approval',
     withdrawAnswers: 'Withdraw my answers',
   },
+  nobodyLeft: 'Nobody is left to approve this gate',
   why: {
     resolved: 'This gate is closed.',
     'self-approval': 'You can’t approve your own request.',
+    author:
+      'You can’t approve this run, because you chose its values: in an earlier attempt, in its schedule or batch, or in Argo.',
     'not-approver': 'You are not an approver of this gate.',
     'no-permission':
       'You need the permission agentworkload.gate.decide. Ask a Backstage administrator.',
