@@ -13,13 +13,19 @@ const EMPTY = { attempt: 1, failedSteps: [], laterSteps: [], exitHandlers: [] };
 
 afterEach(() => jest.restoreAllMocks());
 
-async function renderFailedRun(change: Partial<WorkloadDetail> = {}) {
+async function renderFailedRun(
+  change: Partial<WorkloadDetail> = {},
+  nodeIds = ['plan'],
+) {
   const outsideRun = anOutsideRun({ gate: { state: 'Approved' } });
   const failed = { phase: 'Failed', state: 'Failed', external: undefined };
   const orchestration = { workflowTemplateRef: { name: 'terraform' } };
   const spec = { objective: 'Apply', orchestration };
   const controls = { specDigest: '', specChanges: {}, refusals: {} };
   Object.assign(outsideRun.workload, failed, { spec, controls }, change);
+  Object.assign(outsideRun.attempt, {
+    failures: [{ effect: 'EndedRun', nodeIds }],
+  });
   await renderPages(`${OUTSIDE_RUN}/overview`, { outsideRun });
   await screen.findByRole('button', { name: 'More actions' });
 }
@@ -114,6 +120,13 @@ it.each([
   await userEvent.click(screen.getByRole('button', { name: 'More actions' }));
   await screen.findByRole('menu');
   expect(screen.queryByText('Retry')).toBeNull();
+});
+
+it('doesn’t suggest Retry for a run that has no failed step', async () => {
+  await renderFailedRun({}, []);
+  await screen.findAllByRole('button', { name: /^plan/ });
+  expect(screen.getByRole('button', { name: 'Run again' })).toBeVisible();
+  expect(screen.queryByRole('button', { name: 'Retry' })).toBeNull();
 });
 
 const NEWER: Partial<RetryPreview> = {

@@ -7,6 +7,8 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ButtonLink } from '../shared/components/ButtonLink';
 import { useText } from '../shared/hooks/useText';
+import { useAttempt } from '../shared/hooks/useWorkload';
+import { listEndingSteps } from './failures/failedSteps';
 import { getDisabledReason, hasRunAgain, isRetrySuggested } from './controls';
 import { type ControlAction } from './controlActions';
 import { ControlDialog } from './ControlDialog';
@@ -52,6 +54,8 @@ export const RunControls = (props: {
   const waitsForMe = workload.gates.some(gate => gate.waitingForMe);
   // Of the workloads that are only in the archive, only outside runs can have controls.
   const hasControls = isNewest && workload.controls !== undefined;
+  const view = useAttempt(workload, attempt).data;
+  const hasFailedStep = view !== undefined && listEndingSteps(view).length > 0;
   const primaryAction =
     hasRunAgain(workload) &&
     getDisabledReason(workload, 'runAgain') === undefined
@@ -59,16 +63,19 @@ export const RunControls = (props: {
       : 'stop';
   return (
     <>
-      {hasControls && !props.showsFailure && isRetrySuggested(workload) && (
-        <Button
-          variant="contained"
-          color="primary"
-          className={classes.wide}
-          onClick={() => open('retry')}
-        >
-          {t('control.retry')}
-        </Button>
-      )}
+      {hasControls &&
+        hasFailedStep &&
+        !props.showsFailure &&
+        isRetrySuggested(workload) && (
+          <Button
+            variant="contained"
+            color="primary"
+            className={classes.wide}
+            onClick={() => open('retry')}
+          >
+            {t('control.retry')}
+          </Button>
+        )}
       {hasControls &&
         !(waitsForMe && primaryAction === 'stop') &&
         getDisabledReason(workload, primaryAction) === undefined && (
