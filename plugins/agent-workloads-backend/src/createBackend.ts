@@ -85,6 +85,7 @@ export function createBackend(options: BackendOptions): Backend {
     autoApprovals,
     usageStore,
   ].map(store => (before: Date) => store.prune(before));
+  pruners.push(() => services.writeReceipts.prune(clock.now()));
   const background: Array<Partial<Service>> = [
     new WorkloadSignals(services),
     new InventoryEvents(services),

@@ -29,6 +29,7 @@ import {
   type SetupReport,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { repeatLostWrites } from '../src/shared/repeatLostWrites';
 import {
   allWorkloads,
   answerOf,
@@ -171,8 +172,8 @@ class Answers {
       return answer instanceof Response ? answer : Response.json(answer);
     } catch (error) {
       const status = error instanceof ApiError ? error.status : 500;
-      const { message } = error as Error;
-      return Response.json({ error: { message } }, { status });
+      const { name, message } = error as Error;
+      return Response.json({ error: { name, message } }, { status });
     }
   };
 
@@ -540,7 +541,10 @@ class Answers {
       tests,
       revision,
       version: `${version}+`,
-      changes: [{ at, author: RITA, revision, policy: text }, ...changes],
+      changes: [
+        { at, author: RITA, revision, policy: text, tests },
+        ...changes,
+      ],
     };
     return this.#policy;
   }
@@ -564,7 +568,7 @@ export class RecordedPortal extends AgentWorkloadsClient {
     const answers = new Answers(changes);
     super({
       discoveryApi: { getBaseUrl: async () => 'http://portal.test' },
-      fetchApi: answers,
+      fetchApi: repeatLostWrites(answers),
     });
     this.#answers = answers;
   }

@@ -17,6 +17,7 @@ import { formFields } from './fields/extensions';
 import { homeExtensions } from './home/extensions';
 import { batchRouteRef, rootRouteRef, templateRouteRef } from './routes';
 import { searchExtensions } from './search/extensions';
+import { repeatLostWrites } from './shared/repeatLostWrites';
 
 const page = PageBlueprint.make({
   params: {
@@ -35,7 +36,11 @@ const api = ApiBlueprint.make({
     defineParams({
       api: agentWorkloadsApiRef,
       deps: { discoveryApi: discoveryApiRef, fetchApi: fetchApiRef },
-      factory: deps => new AgentWorkloadsClient(deps),
+      factory: ({ discoveryApi, fetchApi }) =>
+        new AgentWorkloadsClient({
+          discoveryApi,
+          fetchApi: repeatLostWrites(fetchApi),
+        }),
     }),
 });
 

@@ -13,6 +13,7 @@ import {
 import { agentWorkloadsApiRef } from './api';
 import { Router } from './extensionParts';
 import { batchRouteRef, rootRouteRef, templateRouteRef } from './routes';
+import { repeatLostWrites } from './shared/repeatLostWrites';
 
 /**
  * The Agent Workloads plugin for the old frontend system.
@@ -27,7 +28,11 @@ export const agentWorkloadsPlugin = createPlugin({
     createApiFactory({
       api: agentWorkloadsApiRef,
       deps: { discoveryApi: discoveryApiRef, fetchApi: fetchApiRef },
-      factory: deps => new AgentWorkloadsClient(deps),
+      factory: ({ discoveryApi, fetchApi }) =>
+        new AgentWorkloadsClient({
+          discoveryApi,
+          fetchApi: repeatLostWrites(fetchApi),
+        }),
     }),
   ],
 });

@@ -32,6 +32,7 @@ export function noAnswer(
   url: string,
   error: Error & { statusCode?: number },
 ): ApiError {
+  if (error instanceof ApiError) return error;
   // In a browser, Backstage first asks for a new token. Without a session, it gets none.
   if (error.statusCode === 401) return new ApiError(401, error.message);
   // In Node, the message is only "fetch failed". The cause has the reason.

@@ -276,6 +276,67 @@ describe('ApprovalsPage', () => {
     );
   });
 
+  it('keeps the comment, and the gates whose decision failed', async () => {
+    const { api } = await renderPages(PATH, { workloads: TWO, ...SIMPLE });
+    await waitFor(() =>
+      expect(screen.getAllByText(/^1 action/)).toHaveLength(2),
+    );
+    for (const name of [/\(first\)$/, /\(second\)$/])
+      await userEvent.click(screen.getByRole('checkbox', { name }));
+    await userEvent.type(
+      screen.getByRole('textbox', { name: 'Comment' }),
+      'Fine.',
+    );
+    jest.spyOn(api, 'decide').mockRejectedValueOnce(new Error('Not now.'));
+    await userEvent.click(screen.getByRole('button', { name: 'Approve 2' }));
+    await screen.findByText(/Decision saved/);
+    expect(screen.getByText(/Not now/)).toBeVisible();
+    const approve = await screen.findByRole('button', { name: 'Approve 1' });
+    await waitFor(() => expect(approve).toBeEnabled());
+    await userEvent.click(approve);
+    await waitFor(() =>
+      expect(api.sent('/decisions')).toMatchObject([
+        { comment: 'Fine.' },
+        { comment: 'Fine.' },
+      ]),
+    );
+  });
+
+  it.each([
+    ['agent-workloads-demo', true],
+    ['another', false],
+  ])(
+    'approves nothing that a stop of %s covers',
+    async (namespace, isCovered) => {
+      const stop = {
+        id: 's1',
+        scope: { cluster: 'embedded', namespace },
+        reason: 'It refunds twice',
+        by: RITA,
+        at: new Date().toISOString(),
+        state: 'Stopped',
+        notStopped: [],
+      };
+      const answers = new Map([
+        ['/emergency-stops', { items: [stop], problems: [] }],
+      ]);
+      await renderPages(PATH, { workloads: TWO, answers, ...SIMPLE });
+      await screen.findAllByText(/^1 action/);
+      await screen.findByText(/It refunds twice/);
+      await userEvent.click(
+        screen.getByRole('checkbox', { name: /\(first\)$/ }),
+      );
+      expect(screen.getByRole('button', { name: 'Approve 1' })).toHaveProperty(
+        'disabled',
+        isCovered,
+      );
+      expect(
+        screen.queryAllByText(/An emergency stop covers 1 selected gate/),
+      ).toHaveLength(Number(isCovered));
+      expect(screen.getByRole('button', { name: 'Reject 1' })).toBeEnabled();
+    },
+  );
+
   it('asks for a comment before it rejects', async () => {
     const { api } = await renderPages(PATH, {
       workloads: TWO,

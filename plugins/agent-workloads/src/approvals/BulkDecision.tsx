@@ -10,6 +10,8 @@ import { getCommentProblem, type Vote } from '../gate/gates';
 import { ControlBar } from '../shared/components/ControlBar';
 import { useText } from '../shared/hooks/useText';
 import { Muted } from '../shared/components/Muted';
+import { isOutcomeUnknown } from '../shared/format/errors';
+import { covers, useActiveStops } from '../stop/useStops';
 import { RejectDialog } from './RejectDialog';
 
 const useStyles = makeStyles(theme => ({
@@ -25,10 +27,16 @@ const useStyles = makeStyles(theme => ({
   comment: { flex: '1 1 240px' },
 }));
 
+function getSeverity(error?: Error) {
+  if (!error) return 'success';
+  return isOutcomeUnknown(error) ? 'warning' : 'error';
+}
+
 /** Approves or rejects the chosen gates, one after the other. Shows a result for each. */
 export const BulkDecision = (props: {
   gates: readonly ChosenGate[];
-  onDone(): void;
+  /** Gets the gates whose decision was saved. */
+  onDone(decided: readonly ChosenGate[]): void;
 }) => {
   const { gates, onDone } = props;
   const t = useText();
@@ -43,17 +51,25 @@ export const BulkDecision = (props: {
   // A copy, because the list drops each gate as soon as it is decided.
   const [rejecting, setRejecting] = useState<readonly ChosenGate[]>();
   const rejectOnly = gates.filter(gate => !gate.isApprovable).length;
+  const stops = useActiveStops();
+  const stopped = gates.filter(({ workload }) =>
+    stops.some(stop => covers(stop, workload)),
+  ).length;
   const submit = async (
     decision: 'approve' | 'reject',
     chosen: readonly ChosenGate[],
   ) => {
     setRejecting(undefined);
     setBusy(true);
-    await decideAll(chosen, { decision, comment: comment.trim() }, setResults);
+    const decided = await decideAll(
+      chosen,
+      { decision, comment: comment.trim() },
+      setResults,
+    );
     setBusy(false);
-    setComment('');
+    if (decided.length === chosen.length) setComment('');
     setAttemptedVote(undefined);
-    onDone();
+    onDone(decided);
     resultList.current?.scrollIntoView({ block: 'end' });
   };
   const decide = async (decision: 'approve' | 'reject') => {
@@ -87,7 +103,7 @@ export const BulkDecision = (props: {
             <Button
               variant="contained"
               color="primary"
-              disabled={isBusy || rejectOnly > 0}
+              disabled={isBusy || rejectOnly > 0 || stopped > 0}
               aria-keyshortcuts="a"
               onClick={() => decide('approve')}
             >
@@ -106,6 +122,9 @@ export const BulkDecision = (props: {
             {rejectOnly > 0 && (
               <Muted>{t('approvals.onlyReject', { count: rejectOnly })}</Muted>
             )}
+            {stopped > 0 && (
+              <Muted>{t('approvals.stopped', { count: stopped })}</Muted>
+            )}
           </ControlBar>
         </div>
       )}
@@ -117,9 +136,9 @@ export const BulkDecision = (props: {
         />
       )}
       <div ref={resultList} aria-live="polite">
-        {results.map(({ name, problem }) => (
-          <Notice key={name} severity={problem ? 'error' : 'success'}>
-            <strong>{name}:</strong> {problem ?? t('approvals.saved')}
+        {results.map(({ name, error }) => (
+          <Notice key={name} severity={getSeverity(error)}>
+            <strong>{name}:</strong> {error?.message ?? t('approvals.saved')}
           </Notice>
         ))}
       </div>

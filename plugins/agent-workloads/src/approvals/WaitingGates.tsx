@@ -78,9 +78,16 @@ export const WaitingGates = (props: {
       <BulkDecision
         // A gate that ended meanwhile is no longer on the page.
         gates={rows.flatMap(row => findChosen(row) ?? [])}
-        onDone={() => {
-          setChosen(new Map());
-
+        onDone={decided => {
+          const isLeft = ({ workload, gate }: ChosenGate) =>
+            !decided.some(
+              one =>
+                one.workload.uid === workload.uid &&
+                one.gate.nodeId === gate.nodeId,
+            );
+          setChosen(
+            before => new Map([...before].filter(([, gate]) => isLeft(gate))),
+          );
           find('ul')?.focus({ preventScroll: true });
         }}
       />

@@ -44,6 +44,10 @@ export const approvalMessages = {
     'The steps that run after Reject aren’t known. Open the gate to check.',
   onlyReject_one: '{{count}} selected gate must be opened to approve it.',
   onlyReject_other: '{{count}} selected gates must be opened to approve them.',
+  stopped_one:
+    'An emergency stop covers {{count}} selected gate, so you can only reject it.',
+  stopped_other:
+    'An emergency stop covers {{count}} selected gates, so you can only reject them.',
   saved: 'Decision saved.',
   needsPage: {
     cannot: 'You can’t approve this',

@@ -6,11 +6,11 @@ import { newIdempotencyKey } from '../shared/idempotencyKey';
 import { asError } from '../shared/format/errors';
 
 /** The result of submitting a decision for one gate. */
-export type BulkDecisionResult = { name: string; problem?: string };
+export type BulkDecisionResult = { name: string; error?: Error };
 
 /**
  * Returns a function that submits a decision for each gate in turn, and reports
- * progress through `onResult`.
+ * progress through `onResult`. It returns the gates whose decision was saved.
  */
 export function useDecideAll() {
   const api = useApi(agentWorkloadsApiRef);
@@ -19,7 +19,7 @@ export function useDecideAll() {
     gates: readonly ChosenGate[],
     input: { decision: 'approve' | 'reject'; comment: string },
     onResult: (results: readonly BulkDecisionResult[]) => void,
-  ): Promise<void> => {
+  ): Promise<ChosenGate[]> => {
     const { decision, comment } = input;
     const results: BulkDecisionResult[] = [];
     for (const { label: name, workload, gate } of gates) {
@@ -30,10 +30,11 @@ export function useDecideAll() {
         await api.decide(workload, nodeId, body, { idempotencyKey });
         results.push({ name });
       } catch (cause) {
-        results.push({ name, problem: asError(cause).message });
+        results.push({ name, error: asError(cause) });
       }
       onResult([...results]);
     }
     invalidate();
+    return gates.filter((_, index) => !results[index]?.error);
   };
 }

@@ -1,5 +1,5 @@
 import { alertApiRef, useApi } from '@backstage/core-plugin-api';
-import { asError } from '../shared/format/errors';
+import { asError, isOutcomeUnknown } from '../shared/format/errors';
 import {
   useInvalidate,
   useServerMutation,
@@ -14,7 +14,7 @@ export function useRefreshPullRequests(urls: string[]): () => void {
     api.refreshPullRequests(urls).then(reload, error =>
       alerts.post({
         severity: 'error',
-        message: `${t('batch.refreshFailed')}: ${asError(error).message}`,
+        message: `${t(isOutcomeUnknown(error) ? 'common.outcomeUnknown' : 'batch.refreshFailed')}: ${asError(error).message}`,
       }),
     ),
   );

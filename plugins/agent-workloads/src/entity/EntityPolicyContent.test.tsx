@@ -258,9 +258,22 @@ describe('the policy of a pipeline', () => {
     expect(await screen.findByText(/No policy of its own/)).toBeVisible();
     await click('Load this version');
     expect(await editor()).toHaveTextContent('package first');
+    expect(await editor('Tests')).toHaveTextContent('package t');
   });
 
-  it('says why the portal refuses a text', async () => {
+  it('keeps its tests when it loads a version whose tests are unknown', async () => {
+    const at = '2026-12-01T12:00:00Z';
+    const changes = [
+      { at, author: ADAM, revision: 'r', policy: 'package old' },
+    ];
+    await open({ policy: { ...SAVED, changes } });
+    await editor();
+    await click('Load this version');
+    expect(await editor()).toHaveTextContent('package old');
+    expect(await editor('Tests')).toHaveTextContent('package t');
+  });
+
+  it('says why the portal refuses a text, until the text changes', async () => {
     const { api } = await open({ policy: SAVED });
     await write('package');
     jest
@@ -270,6 +283,8 @@ describe('the policy of a pipeline', () => {
       );
     await click('Save');
     expect(await screen.findByText(/expecting name/)).toBeVisible();
+    await write('package own');
+    expect(screen.queryByText(/expecting name/)).toBeNull();
   });
 
   it('says the rules in words, also to people who only read', async () => {

@@ -23,6 +23,7 @@ import { RecordedPortal } from '../../dev/RecordedPortal';
 import { renderPages } from '../__testUtils__';
 import { AgentWorkloadsRouter } from '../AgentWorkloadsRouter';
 import { AgentApprovalsSidebarItem } from '../approvals/AgentApprovalsSidebarItem';
+import { OutcomeUnknownError } from '../shared/format/errors';
 
 const WORKLOAD = {
   cluster: 'embedded',
@@ -356,18 +357,59 @@ describe('GateTab', () => {
     ['another key for another decision', 'Go on.', ' Or no.', false],
   ])('uses %s', async (_, comment, more, same) => {
     const { api } = await renderPages(GATE);
-    const decide = jest
-      .spyOn(api, 'decide')
-      .mockRejectedValueOnce(new ApiError(503, 'It does not answer.'));
     const field = await screen.findByRole('textbox', { name: 'Comment' });
     await userEvent.type(field, comment);
-    await userEvent.click(await screen.findByRole('button', { name: APPROVE }));
+    const approve = await screen.findByRole('button', { name: APPROVE });
+    api.failNext = new ApiError(503, 'It does not answer.');
+    await userEvent.click(approve);
     await screen.findByText('It does not answer.');
     await userEvent.type(field, `${more} `);
     await userEvent.click(screen.getByRole('button', { name: APPROVE }));
-    await waitFor(() => expect(decide).toHaveBeenCalledTimes(2));
-    const [first, second] = decide.mock.calls.map(call => call[3]);
+    await waitFor(() => expect(api.sent('/decisions')).toHaveLength(2));
+    const [first, second] = api.asked.filter(({ method }) => method === 'POST');
     expect(first?.idempotencyKey === second?.idempotencyKey).toBe(same);
+  });
+
+  it('keeps the comment, and claims no failure, while the outcome is unknown', async () => {
+    const { api } = await renderPages(GATE);
+    const decide = jest
+      .spyOn(api, 'decide')
+      .mockRejectedValueOnce(new OutcomeUnknownError())
+      .mockRejectedValueOnce(new ApiError(0, 'Offline'));
+    const field = await screen.findByRole('textbox', { name: 'Comment' });
+    await userEvent.type(field, 'Go on.');
+    for (const tries of [1, 2]) {
+      await userEvent.click(
+        await screen.findByRole('button', { name: APPROVE }),
+      );
+      await waitFor(() => expect(decide).toHaveBeenCalledTimes(tries));
+      expect(await screen.findByText('The outcome is unknown')).toBeVisible();
+    }
+    expect(field).toHaveValue('Go on.');
+    expect(screen.queryByText(/wasn’t/)).toBeNull();
+  });
+
+  it('shows only the saved decision once the gate has it, also after a reload', async () => {
+    const { api, unmount } = await renderPages(GATE);
+    const decide = api.decide.bind(api);
+    jest.spyOn(api, 'decide').mockImplementation(async (...request) => {
+      await decide(...request);
+      throw new OutcomeUnknownError();
+    });
+    const field = await screen.findByRole('textbox', { name: 'Comment' });
+    await userEvent.type(field, 'Go on. ');
+    await userEvent.click(await screen.findByRole('button', { name: APPROVE }));
+    await waitFor(() => expect(field).not.toBeInTheDocument());
+    expect(screen.getByText('Go on.')).toBeVisible();
+    expect(screen.queryByText(/wasn’t|outcome is unknown/)).toBeNull();
+
+    const workloads = [await api.getWorkload(WORKLOAD)];
+    unmount();
+    await renderPages(GATE, { workloads });
+    await screen.findByText('Go on.');
+    // The user's identity loads after the gate.
+    await act(() => new Promise(resolve => setTimeout(resolve)));
+    expect(screen.queryByText(/wasn’t/)).toBeNull();
   });
 
   it('lets people sign in again after a lost session, and keeps their comment', async () => {

@@ -8,6 +8,8 @@ import type {
   PolicyDraft,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ButtonRow } from '../shared/components/ButtonRow';
+import { ErrorAlert } from '../shared/components/ErrorAlert';
+import { isOutcomeUnknown } from '../shared/format/errors';
 import { Muted } from '../shared/components/Muted';
 import { Notice } from '../shared/components/Notice';
 import { Section } from '../shared/components/Section';
@@ -103,8 +105,13 @@ export const PolicyEffect = (props: {
           {t('policy.savedWithWarnings')}
         </Notice>
       )}
-      {saving.error && (
-        <PolicyProblem message={saving.error.message} onShow={onShow} />
+      {saving.error && isOutcomeUnknown(saving.error) ? (
+        <ErrorAlert error={saving.error} style={{ marginTop: 16 }} />
+      ) : (
+        saving.error &&
+        saving.variables === draft && (
+          <PolicyProblem message={saving.error.message} onShow={onShow} />
+        )
       )}
       {lastTrial?.of === draft ? (
         <StillWaiting environment={pipeline} past={lastTrial.result.past} />
@@ -115,7 +122,7 @@ export const PolicyEffect = (props: {
       {trial.isPending && (
         <Skeleton height={80} aria-label={t('common.loading')} />
       )}
-      {trial.error && (
+      {trial.error && trial.variables?.draft === draft && (
         <PolicyProblem message={trial.error.message} onShow={onShow} />
       )}
       {lastTrial && (

@@ -63,7 +63,10 @@ export function useSavePolicy(
       if (!(error instanceof ApiError && error.status === 409)) throw error;
       const theirs = await api.getPolicy(pipeline);
       onLatest(theirs);
-      return { theirs };
+      // The other save can be the user's own, whose response was lost.
+      return theirs.text === draft.text && theirs.tests === draft.tests
+        ? {}
+        : { theirs };
     }
   });
 }

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
 import { useNavigate } from 'react-router-dom';
 import {
@@ -10,7 +10,7 @@ import { findNeededIds } from '../list/rowIds';
 import { getRunTitle } from '../list/runTitle';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
 import { Notice } from '../shared/components/Notice';
-import { asError } from '../shared/format/errors';
+import { asError, isOutcomeUnknown } from '../shared/format/errors';
 import { useControl } from './useControl';
 import {
   getEffectText,
@@ -35,7 +35,7 @@ import { RefText } from '../shared/components/RefText';
 type Outcome = {
   key: string;
   name: string;
-  severity: 'success' | 'info' | 'error';
+  severity: 'success' | 'info' | 'warning' | 'error';
   text: string;
 };
 
@@ -68,8 +68,12 @@ export const ControlDialog = (props: {
   const [outcomes, setOutcomes] = useState<readonly Outcome[]>([]);
   const [inputs, setInputs] = useState<ChangedInputs>({});
   const attempts = useSubmitAttempts<HTMLDivElement>();
+  // If a try with an unknown outcome has started an attempt, the next try must not act on that one.
+  const unsettled = useRef<WorkloadDetail>();
   // The user can correct what the backend refused, and send it again.
-  const isOpen = outcomes.every(each => displayed && each.severity === 'error');
+  const isOpen = outcomes.every(
+    each => displayed && ['error', 'warning'].includes(each.severity),
+  );
 
   const getId = findNeededIds(runs);
   const getName = (run: WorkloadSummary) =>
@@ -80,7 +84,8 @@ export const ControlDialog = (props: {
   const applyToRun = async (run: WorkloadSummary): Promise<Outcome> => {
     const subject = { key: run.uid, name: getName(run) };
     try {
-      const workload = displayed ?? (await control.getWorkload(run));
+      const workload =
+        unsettled.current ?? displayed ?? (await control.getWorkload(run));
       if (!displayed && action === 'runAgain' && isSpecChanged(workload))
         throw new Error(t('control.specChangedElsewhere'));
       if (isSkipped(run) && isRepairable(workload))
@@ -98,7 +103,12 @@ export const ControlDialog = (props: {
         text: message,
       };
     } catch (cause) {
-      return { ...subject, severity: 'error', text: asError(cause).message };
+      const isUnknown = isOutcomeUnknown(cause);
+      unsettled.current = isUnknown
+        ? (unsettled.current ?? displayed)
+        : undefined;
+      const severity = isUnknown ? 'warning' : 'error';
+      return { ...subject, severity, text: asError(cause).message };
     }
   };
   const handleConfirm = async () => {

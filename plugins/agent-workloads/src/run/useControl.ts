@@ -1,4 +1,3 @@
-import { useState } from 'react';
 import { useApi } from '@backstage/core-plugin-api';
 import type {
   RequestResult,
@@ -17,8 +16,6 @@ import type { ControlAction } from './controlActions';
  */
 export function useControl() {
   const api = useApi(agentWorkloadsApiRef);
-  // An outside run runs again as a new run, so its attempt doesn't prevent a second one.
-  const [idempotencyKey] = useState(newIdempotencyKey);
   return {
     invalidate: useInvalidateWorkloads(),
     getWorkload: (workload: WorkloadRef) => api.getWorkload(workload),
@@ -37,7 +34,8 @@ export function useControl() {
               specDigest: controls?.specDigest ?? '',
               ...(changes && { changes }),
             },
-            displayed.external && { idempotencyKey },
+            // An outside run runs again as a new run, so its attempt doesn't prevent a second one.
+            displayed.external && { idempotencyKey: newIdempotencyKey() },
           );
         case 'delete':
           return api.deleteWorkload(displayed, uid);

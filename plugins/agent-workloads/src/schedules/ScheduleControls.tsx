@@ -10,7 +10,6 @@ import { ButtonRow } from '../shared/components/ButtonRow';
 import { Muted } from '../shared/components/Muted';
 import { Notice } from '../shared/components/Notice';
 import { RefText } from '../shared/components/RefText';
-import { newIdempotencyKey } from '../shared/idempotencyKey';
 import { useLinks } from '../shared/hooks/useLinks';
 import { useScheduleActions } from './useSchedules';
 import { ConfirmDialog } from '../shared/components/ConfirmDialog';
@@ -91,8 +90,6 @@ function ActionDialog(props: {
   const { schedule, action, onClose } = props;
   const t = useText();
   const { change, remove, run } = useScheduleActions();
-  // Prevents a second launch if the response is lost and the user clicks again.
-  const [idempotencyKey] = useState(newIdempotencyKey);
   const links = useLinks();
   const navigate = useNavigate();
   const [warned, setWarned] = useState<WorkloadDetail>();
@@ -100,7 +97,7 @@ function ActionDialog(props: {
     if (warned) {
       navigate(links.workload(warned));
     } else if (action === 'run') {
-      const launched = await run(schedule, idempotencyKey);
+      const launched = await run(schedule);
       if (launched.warnings?.length) setWarned(launched);
       else navigate(links.workload(launched));
     } else if (action === 'delete') {

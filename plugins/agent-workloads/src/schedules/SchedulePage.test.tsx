@@ -24,24 +24,21 @@ describe('SchedulePage', () => {
   });
 
   it('runs now, once for two clicks, and lists its runs', async () => {
-    const { api, unmount }: { api: AgentWorkloadsApi; unmount(): void } =
-      await renderPages(getPath('weekly-prices'));
-    const launch = jest
-      .spyOn(api, 'runSchedule')
-      .mockRejectedValueOnce(new ApiError(0, 'The answer was lost.'));
+    const { api, unmount } = await renderPages(getPath('weekly-prices'));
     await press('Run now');
     const dialog = screen.getByRole('dialog', {
       name: 'Run now: Compare the prices of two shops',
     });
     const confirm = within(dialog).getByRole('button', { name: 'Run now' });
+    api.failNext = new ApiError(503, 'The cluster didn’t answer.');
     await userEvent.click(confirm);
-    await within(dialog).findByText('The answer was lost.');
+    await within(dialog).findByText('The cluster didn’t answer.');
     await userEvent.click(confirm);
     const run = 'weekly-prices-29923560';
     expect(await screen.findByRole('tab', { name: 'Overview' })).toBeVisible();
-    const [first, second] = launch.mock.calls;
-    expect(first?.[2].idempotencyKey).toMatch(/.{8,}/);
-    expect(second).toEqual(first);
+    const [first, second] = api.asked.filter(({ method }) => method === 'POST');
+    expect(first?.idempotencyKey).toMatch(/.{8,}/);
+    expect(second?.idempotencyKey).toBe(first?.idempotencyKey);
     unmount();
     await renderPages(getPath('weekly-prices'), {
       workloads: [aWorkload(0, { name: run }), aWorkload(0, { name: 'other' })],

@@ -17,6 +17,7 @@ import {
   useInvalidate,
   useInvalidateOnChange,
 } from '../shared/hooks/useServerQuery';
+import { newIdempotencyKey } from '../shared/idempotencyKey';
 import { mergeRuns } from './mergeRuns';
 
 const ACTIVE_STATES: WorkloadState[] = ['Pending', 'Running', 'Suspended'];
@@ -161,12 +162,11 @@ export function useScheduleActions() {
       await api.changeSchedule(schedule, changed);
       invalidate();
     },
-    /** A second call with the same key launches nothing more. */
-    run: (schedule: ScheduleView, idempotencyKey: string) =>
+    run: (schedule: ScheduleView) =>
       api.runSchedule(
         schedule,
         { generation: schedule.generation },
-        { idempotencyKey },
+        { idempotencyKey: newIdempotencyKey() },
       ),
     async remove(schedule: ScheduleView) {
       const { changed, message } = await api.deleteSchedule(

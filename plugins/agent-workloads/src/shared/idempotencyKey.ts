@@ -1,4 +1,4 @@
-/** A new key for each click. Without https, browsers have no `crypto.randomUUID`. */
+/** A new key for each click: `repeatLostWrites` sends a repeated write with its first key. Without https, browsers have no `crypto.randomUUID`. */
 export function newIdempotencyKey(): string {
   if (typeof crypto.randomUUID === 'function') {
     return crypto.randomUUID();

@@ -3,6 +3,7 @@ export const commonMessages = {
   locale: 'en',
   title: 'Agent Workloads',
   retry: 'Try again',
+  outcomeUnknown: 'The outcome is unknown',
   signIn: 'Sign in again',
   otherPlaces: '{{places}} and other namespaces',
   staleTitle: 'This page may be out of date',

@@ -42,6 +42,7 @@ import { GateEvaluationStore } from '../policy/GateEvaluationStore';
 import { DatabaseHistory } from '../storage/history/DatabaseHistory';
 import { JobStore } from '../storage/JobStore';
 import { LaunchKeyStore } from '../storage/LaunchKeyStore';
+import { WriteReceiptStore } from '../storage/WriteReceiptStore';
 import { ObjectionStore } from '../storage/ObjectionStore';
 import { TrialStore } from '../storage/TrialStore';
 import { PolicyChangeStore } from '../policy/PolicyChangeStore';
@@ -220,6 +221,7 @@ function withStores(base: ReturnType<typeof withSettings>) {
     liveSearchValues: new LiveSearchValues(history, base.configSecrets),
     jobs: new JobStore(db),
     launchKeys: new LaunchKeyStore(db),
+    writeReceipts: new WriteReceiptStore(db),
     objections: new ObjectionStore(db),
     policyChanges: new PolicyChangeStore(db),
     repairs: new RepairStore(db),

@@ -10,6 +10,7 @@ import { addControlRoutes } from '../api/rest/control';
 import { addGateRoutes } from '../api/rest/gates';
 import { addLintRoutes } from '../api/rest/lint';
 import { addPastGateRoutes } from '../api/rest/pastGates';
+import { replayWrites } from '../api/rest/replayWrites';
 import { addWorkloadRoutes } from '../api/rest/workloads';
 
 /** Puts the routes of the core and of the features together. Only the gates' routes get the approvers' credentials. */
@@ -24,7 +25,7 @@ export function createRouter(
   const { extensions, approverCredentials, validation } = options;
   const helpers = createHandlers(services);
   const router = PromiseRouter();
-  router.use(...extensions.bodyParsers, validation);
+  router.use(...extensions.bodyParsers, validation, replayWrites(services));
   addClusterRoutes(services, router, helpers);
   addLintRoutes(services, router, helpers);
   addWorkloadRoutes(services, router, helpers);

@@ -90,11 +90,12 @@ export const DecisionCard = (props: {
       headingRef={props.headingRef}
     >
       <div className={classes.parts}>
-        {decide.error && <DecisionError error={decide.error} />}
+        {decision.error && <DecisionError error={decision.error} />}
         {name && !mayDecide && !decide.isPending && (
           <UnsentText
             name={name}
             questions={proposal?.questions}
+            sent={decision.ownDecisions}
             given={decision.last?.selection?.answers}
           />
         )}

@@ -3,6 +3,7 @@ import Button from '@material-ui/core/Button';
 import Typography from '@material-ui/core/Typography';
 import type {
   AgentQuestion,
+  DecisionView,
   Selection,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Muted } from '../../shared/components/Muted';
@@ -20,10 +21,12 @@ export const UnsentText = (props: {
   /** Name of the draft. */
   name: string;
   questions?: readonly AgentQuestion[];
+  /** The user's saved decisions. A draft outlasts one whose response never reached the page. */
+  sent: readonly DecisionView[];
   /** The answers of the last approver. Drafts start with them. */
   given?: Selection['answers'];
 }) => {
-  const { name, questions = [], given = {} } = props;
+  const { name, sent, questions = [], given = {} } = props;
   const t = useText();
   const stored = useSyncExternalStore(subscribeToStorage, () =>
     getStoredItem(name),
@@ -39,7 +42,15 @@ export const UnsentText = (props: {
         text: draft?.answers.get(id),
       }))
       .filter(({ id, text }) => text !== given[id]),
-  ].filter(({ text }) => text?.trim());
+  ].filter(
+    ({ id, text }) =>
+      text?.trim() &&
+      !sent.some(
+        ({ comment, selection }) =>
+          (id ? selection?.answers?.[id] : comment)?.toString().trim() ===
+          text.trim(),
+      ),
+  );
   if (texts.length === 0) return null;
   return (
     <Notice

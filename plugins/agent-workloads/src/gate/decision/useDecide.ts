@@ -1,4 +1,3 @@
-import { useRef } from 'react';
 import type {
   DecisionRequest,
   GateView,
@@ -27,15 +26,9 @@ export type DecideMutation<W extends DecisionType = Vote> = ServerMutation<
   DecisionInput<W>
 >;
 
-/**
- * Sends the user's decision at a gate. A retry of the same decision uses the same idempotency key. So it counts once,
- * even if only the response was lost. Only for the gate's own page: the backend makes rules from these decisions.
- */
+/** Sends the user's decision at a gate. Only for the gate's own page: the backend makes rules from these decisions. */
 export function useDecide<W extends DecisionType = Vote>(
-  gate: Pick<
-    GateView,
-    'nodeId' | 'workflowUid' | 'evidenceDigest' | 'revision'
-  >,
+  gate: Pick<GateView, 'nodeId' | 'evidenceDigest'>,
   {
     beforeApprove,
     onSaved,
@@ -48,22 +41,13 @@ export function useDecide<W extends DecisionType = Vote>(
   const ref = useWorkloadRef();
   const [, setGateInUrl] = useSearchParam('gate');
   const invalidate = useInvalidateWorkloads();
-  const keys = useRef(new Map<string, string>());
-  const { nodeId, evidenceDigest, workflowUid, revision } = gate;
+  const { nodeId, evidenceDigest } = gate;
   return useServerMutation(async (api, input) => {
-    const fingerprint = JSON.stringify([
-      workflowUid,
-      nodeId,
-      revision?.number,
-      input,
-    ]);
-    const idempotencyKey = keys.current.get(fingerprint) ?? newIdempotencyKey();
-    keys.current.set(fingerprint, idempotencyKey);
     try {
       if (input.decision === 'approve') await beforeApprove?.();
       const body = { ...input, evidenceDigest, onPage: true };
+      const idempotencyKey = newIdempotencyKey();
       const { id } = await api.decide(ref, nodeId, body, { idempotencyKey });
-      keys.current.delete(fingerprint);
       onSaved?.();
 
       return { ...input, id };

@@ -41,8 +41,21 @@ export function useDecision(
   // Somebody may approve again after another approver changed the selection.
   const saved = isRecorded && gate.viewer.mayDecide ? undefined : sent;
   const mayDecide = gate.state === 'Waiting' && gate.viewer.mayDecide && !saved;
+  const ownDecisions = gate.decisions.filter(
+    ({ by }) => by.toLowerCase() === me?.toLowerCase(),
+  );
+  // The gate can show that a decision was saved although its request ended with an error.
+  const isSavedAnyway =
+    !mayDecide &&
+    ownDecisions.some(
+      ({ decision, comment }) =>
+        decision === decide.variables?.decision &&
+        comment === decide.variables.comment,
+    );
   return {
     ...draft,
+    error: isSavedAnyway ? null : decide.error,
+    ownDecisions,
     me,
     name,
     actions,

@@ -86,6 +86,24 @@ describe('an approved gate', () => {
     expect(await screen.findByText(/also repeats/)).toBeVisible();
   });
 
+  it('opens a task that has resumed although the response was lost', async () => {
+    const { getTask, retry } = await render(approved, aTask());
+    retry.mockImplementation(async () => {
+      getTask.mockResolvedValue({ ...aTask(), status: 'processing' });
+      throw new Error('Request failed with 504 Gateway Timeout');
+    });
+    await userEvent.click(await findRetry());
+    await untilLeft();
+    expect(retry).toHaveBeenCalledTimes(1);
+  });
+
+  it('says that the outcome is unknown if the task then still looks paused', async () => {
+    const { retry } = await render(approved, aTask());
+    retry.mockRejectedValue(new TypeError('Failed to fetch'));
+    await userEvent.click(await findRetry());
+    expect(await screen.findByText('The outcome is unknown')).toBeVisible();
+  });
+
   it('says why a Retry was refused', async () => {
     const { retry } = await render(approved, aTask());
     retry.mockRejectedValue(new Error('Not allowed'));

@@ -25,6 +25,7 @@ import { type UpdateRun, useUpdateRun } from './useUpdateRun';
 /** What needs attention comes first. */
 const STATES = [
   'failed',
+  'unknown',
   'running',
   'skipped',
   'ready',
@@ -152,9 +153,9 @@ function RunStatus({
     state => state !== 'running' && state !== 'ready',
   ).length;
   const hasEnded = phase === 'done' || phase === 'stopped';
-  const result = states.includes('failed')
-    ? 'failed'
-    : done < total && 'stopped';
+  const result =
+    (['failed', 'unknown'] as const).find(state => states.includes(state)) ??
+    (done < total && 'stopped');
   const progress = t('updates.progress', {
     done: String(done),
     total: String(total),

@@ -18,6 +18,7 @@ export type UpdateState =
   | 'untested'
   | 'proposed'
   | 'skipped'
+  | 'unknown'
   | 'failed';
 
 export interface Update extends Target {

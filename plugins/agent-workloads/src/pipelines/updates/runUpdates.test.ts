@@ -45,7 +45,19 @@ async function run(
         );
       started.push(values.key + '+'.repeat(running.size));
       running.set(values.key, Date.now());
+      if (errors.lost)
+        throw new Error('Backend request failed, 502 Bad Gateway');
       return { taskId: values.key };
+    },
+    async listTasks() {
+      if (errors.lost === 'offline') throw new TypeError('Failed to fetch');
+      const given = { basis: 'seen', delivery: 'apply', unattended: true };
+      const tasks = ['another', ...running.keys()].map(key => ({
+        id: key,
+        status: 'processing',
+        spec: { parameters: { ...given, key } },
+      }));
+      return { tasks };
     },
     async getTask(id: string) {
       if (Date.now() - Number(running.get(id)) < TASK_MS)
@@ -95,6 +107,20 @@ it('updates one environment of each cluster alone, and then three at a time, eac
     'y/a',
     'y/b',
   ]);
+});
+
+it('follows a task although the response to its start was lost', async () => {
+  expect(await run(['x/a', 'x/b'], { lost: 'response' })).toEqual({
+    started: ['x/a', 'x/b'],
+    results: { 'x/a': 'updated', 'x/b': 'updated' },
+  });
+});
+
+it('stops at an update whose outcome is unknown', async () => {
+  expect(await run(['x/a', 'x/b'], { lost: 'offline' })).toEqual({
+    started: ['x/a'],
+    results: { 'x/a': 'unknown: updates.skips.lost' },
+  });
 });
 
 it('skips a conflict with its pipelines, and lets the next environment go first', async () => {

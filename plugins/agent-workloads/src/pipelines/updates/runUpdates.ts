@@ -1,13 +1,14 @@
 import pLimit from 'p-limit';
 import { PHRASES } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { splitAnswers, type ValueAnswers } from '../../fields/valueAnswers';
-import { asError } from '../../shared/format/errors';
+import { asError, isOutcomeUnknown } from '../../shared/format/errors';
 import type { Text } from '../../shared/hooks/useText';
 import { CONCURRENCY } from './concurrency';
 import { readForm, toEnvironmentKey } from './loadTargets';
 import { retryAtRateLimit } from './retryAtRateLimit';
 import type { UpdateClients } from './useUpdateClients';
 import type { Update } from './planUpdates';
+import { submitTask } from './submitTask';
 import { waitForTask } from './waitForTask';
 
 type Submit = UpdateClients['scaffolder']['scaffold'];
@@ -30,7 +31,7 @@ const SUBMIT_INTERVAL_MS = 1_000;
 function spaceOutTasks(scaffolder: UpdateClients['scaffolder']): Submit {
   let turn: Promise<unknown> = Promise.resolve();
   return request => {
-    const submitted = turn.then(() => scaffolder.scaffold(request));
+    const submitted = turn.then(() => submitTask(scaffolder, request));
     turn = submitted
       .catch(() => {})
       .then(
@@ -109,6 +110,9 @@ async function runUpdate(
       reason,
     };
   } catch (error) {
+    // A task goes on even if the page can't follow it.
+    if (running.taskId || isOutcomeUnknown(error))
+      return { ...running, state: 'unknown', reason: t('updates.skips.lost') };
     const { message } = asError(error);
     // The scaffolder's client has only the text of the response.
     const [, errors] =
@@ -182,7 +186,7 @@ export async function runUpdates(
         : await retryAtRateLimit(options, update, () =>
             runUpdate(options, update, submit),
           );
-      if (result.state === 'failed') hasFailed = true;
+      if (['failed', 'unknown'].includes(result.state)) hasFailed = true;
       results.push(result);
       onChange(result);
     }

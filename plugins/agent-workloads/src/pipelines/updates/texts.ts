@@ -61,11 +61,14 @@ export const updateMessages = {
   results: {
     done: 'The update has finished.',
     stopped: 'You stopped the update. The rest is still outdated.',
+    unknown:
+      'The update stopped because Backstage didn’t respond. Select “Review again” to see what is still outdated.',
     failed:
       'The update stopped at a failure. What failed may already have the new values, and then no longer counts as outdated. Fix the cause, and check it with “Test” under Pipelines, before you start again with the others.',
   },
   states: {
     failed: 'Failed',
+    unknown: 'Outcome unknown',
     running: 'Updating',
     skipped: 'Skipped',
     ready: 'To update',
@@ -86,6 +89,7 @@ export const updateMessages = {
       'The repository already has the update. Check that your GitOps tool applies it',
     cancelled: 'Somebody cancelled the task',
     unknown: 'The task failed',
+    lost: 'Backstage didn’t respond, so its task may be running or may have ended. Look for it in the task list under Create',
   },
   change: 'Change',
   log: 'Task log',

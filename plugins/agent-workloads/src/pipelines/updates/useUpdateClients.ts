@@ -13,7 +13,11 @@ export interface UpdateClients {
   >;
   scaffolder: Pick<
     ScaffolderApi,
-    'getTemplateParameterSchema' | 'scaffold' | 'getTask' | 'streamLogs'
+    | 'getTemplateParameterSchema'
+    | 'scaffold'
+    | 'getTask'
+    | 'listTasks'
+    | 'streamLogs'
   >;
 }
 

@@ -1,11 +1,11 @@
 import { forwardRef } from 'react';
 import Button from '@material-ui/core/Button';
-import { isRefusal, isSignedOut } from '../format/errors';
+import { isOutcomeUnknown, isRefusal, isSignedOut } from '../format/errors';
 import { useText } from '../hooks/useText';
 import { type NoticeProps, Notice } from './Notice';
 import { RefText } from './RefText';
 
-/** Says what failed, why, and what to do next. */
+/** Says what failed, why, and what to do next. If a write's outcome is unknown, that replaces the title. */
 export const ErrorAlert = forwardRef<
   HTMLDivElement,
   NoticeProps & { error: Error; onRetry?(): void }
@@ -18,6 +18,10 @@ export const ErrorAlert = forwardRef<
       {...rest}
       ref={ref}
       severity={severity}
+      {...(isOutcomeUnknown(error) && {
+        severity: 'warning',
+        title: t('common.outcomeUnknown'),
+      })}
       action={
         onRetry && (
           <Button {...buttonProps} onClick={onRetry}>

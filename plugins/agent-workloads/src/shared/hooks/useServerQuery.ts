@@ -15,7 +15,7 @@ import {
   ApiError,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { agentWorkloadsApiRef } from '../../api';
-import { asError } from '../format/errors';
+import { asError, isOutcomeUnknown } from '../format/errors';
 import { type PollTurn, usePagePoll } from './usePagePoll';
 import { useSignals } from './useSignals';
 
@@ -344,7 +344,7 @@ async function withTimeout<T>(
 /** The parts of a TanStack Query mutation that components use. */
 export type ServerMutation<T, I = void> = Pick<
   UseMutationResult<T, Error, I>,
-  'data' | 'error' | 'isPending' | 'isSuccess'
+  'data' | 'error' | 'isPending' | 'isSuccess' | 'variables'
 > & { mutate(input: I): void };
 
 export function useServerMutation<T, I = void>(
@@ -353,16 +353,25 @@ export function useServerMutation<T, I = void>(
   const api = useApi(agentWorkloadsApiRef);
   // The button is still enabled for a moment after the click. A second click changes nothing.
   const isBusy = useRef(false);
+  const lastError = useRef<Error | null>(null);
   const mutation = useMutation<T, Error, I>(
     {
       async mutationFn(input) {
         try {
           return await mutationFn(api, input);
         } catch (cause) {
-          throw asError(cause);
+          // If the next try doesn't get as far as its write, the outcome stays unknown.
+          const isOffline =
+            cause instanceof ApiError &&
+            !isOutcomeUnknown(cause) &&
+            (cause.status === 0 || cause.status >= 502);
+          throw isOffline && isOutcomeUnknown(lastError.current)
+            ? lastError.current
+            : asError(cause);
         }
       },
-      onSettled: () => {
+      onSettled: (_, error) => {
+        lastError.current = error;
         isBusy.current = false;
       },
     },

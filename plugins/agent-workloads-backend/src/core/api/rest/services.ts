@@ -13,6 +13,8 @@ export type RestServices = EntityServices &
     | 'config'
     | 'environmentSources'
     | 'healthChecks'
+    | 'httpAuth'
     | 'newNamespaces'
     | 'policyHealth'
+    | 'writeReceipts'
   >;
