@@ -47,6 +47,10 @@ test('a template waits for a decision, and goes on with the answer of the approv
   ).toBeVisible();
   await expect(petra.getByRole('button', { name: 'Retry' })).toBeHidden();
 
+  await rita.reload();
+  await expect(
+    rita.getByText(/^The request was (approved|answered)/),
+  ).toBeVisible();
   await selectRetry(rita);
   await expect(
     rita.getByText(`The database ${name} is created in us-east with 100 GB.`),

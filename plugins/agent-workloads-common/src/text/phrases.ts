@@ -8,6 +8,7 @@ export const PHRASES = {
   trialStopped: 'An emergency stop ended it',
   budgetRequested: 'asked for more',
   taskHeld: 'Cancelling this task, so that steps with always()',
+  taskWaits: 'This task waits',
   taskPassed: 'The task has passed its approval gate',
   retryLink: 'select Retry',
 } as const;

@@ -1,6 +1,14 @@
 import type { LogEvent } from '@backstage/plugin-scaffolder-common';
 import { createWaitingEventMapper } from './createWaitingEventMapper';
 
+const createMapper = () =>
+  createWaitingEventMapper('/retry', async message => ({
+    title: 'People decide',
+    content: `${message}.`,
+  }));
+const mapAll = async (events: LogEvent[]) =>
+  (await Promise.all(events.map(createMapper()))).flat();
+
 const endingWith = (name: string) =>
   [
     { type: 'log', body: { message: `${name}: It waits`, status: 'failed' } },
@@ -23,22 +31,28 @@ const endingWith = (name: string) =>
     },
   ] as LogEvent[];
 
-it('shows no failure while people decide', () => {
-  const events = endingWith('UndecidedError').map(
-    createWaitingEventMapper('/retry'),
-  );
+it('shows no failure while people decide', async () => {
+  const events = await mapAll(endingWith('UndecidedError'));
   expect(JSON.stringify(events)).not.toMatch(/error|failed|skip/i);
   expect(events.at(-1)?.body).toMatchObject({
     output: { text: [{ content: 'It waits.' }], links: [{ url: '/retry' }] },
   });
 });
 
-it('leaves other failures as they are', () => {
-  const events = endingWith('NotAllowedError');
-  expect(events.map(createWaitingEventMapper('/retry'))).toEqual(events);
+it("ends the approval step's timer, and leaves the step open", async () => {
+  const [ended, open] = await mapAll(endingWith('UndecidedError'));
+  expect([ended?.body.status, open?.body.status]).toEqual([
+    'completed',
+    'open',
+  ]);
 });
 
-it('hides the cancellation with which the approval step holds later steps, but not one by a user', () => {
+it('leaves other failures as they are', async () => {
+  const events = endingWith('NotAllowedError');
+  expect(await mapAll(events)).toEqual(events);
+});
+
+it('hides the cancellation with which the approval step holds later steps, but not one by a user', async () => {
   const [log, cancelled] = [
     {
       type: 'log',
@@ -49,10 +63,10 @@ it('hides the cancellation with which the approval step holds later steps, but n
     },
     { type: 'cancelled', body: { message: '', status: 'cancelled' } },
   ] as [LogEvent, LogEvent];
-  const map = createWaitingEventMapper('/retry');
-  expect(map(cancelled)).toEqual(cancelled);
-  map(log);
-  expect(map(cancelled)).toEqual({ type: 'log', body: { message: '' } });
+  const map = createMapper();
+  expect(await map(cancelled)).toEqual(cancelled);
+  await map(log);
+  expect(await map(cancelled)).toEqual({ type: 'log', body: { message: '' } });
 });
 
 const WITH_RETRY = { links: [expect.objectContaining({ url: '/retry' })] };
@@ -64,7 +78,7 @@ it.each([
   ['failed', 'UndecidedError: It waits', undefined],
 ])(
   'offers Retry after a failure only if the approval step has passed: %s after "%s"',
-  (status, message, output) => {
+  async (status, message, output) => {
     const error = { name: 'Error', message: 'It failed' };
     const events = [
       {
@@ -75,8 +89,6 @@ it.each([
       { type: 'log', body: { message: '', stepId: 'a', status } },
       { type: 'completion', body: { error } },
     ] as LogEvent[];
-    expect(events.map(createWaitingEventMapper('/retry')).at(-1)?.body).toEqual(
-      { error, output },
-    );
+    expect((await mapAll(events)).at(-1)?.body).toEqual({ error, output });
   },
 );

@@ -3,8 +3,6 @@ import type { LogEvent } from '@backstage/plugin-scaffolder-common';
 
 /** The error with which the step `agent-workload:approval` ends its task while people decide. */
 const UNDECIDED = 'UndecidedError';
-/** Its message links to a page that asks first. The output's link needs only one click. */
-const RETRY_LINK = new RegExp(String.raw`\[${PHRASES.retryLink}]\([^)]*\)`);
 
 /**
  * Returns a stateful mapper for one task's events, which rewrites the failure
@@ -13,11 +11,14 @@ const RETRY_LINK = new RegExp(String.raw`\[${PHRASES.retryLink}]\([^)]*\)`);
  */
 export function createWaitingEventMapper(
   retryUrl: string,
-): (event: LogEvent) => LogEvent {
+  describeWait: (
+    message: string,
+  ) => Promise<{ title: string; content: string }>,
+): (event: LogEvent) => Promise<LogEvent | LogEvent[]> {
   const links = [{ title: 'Retry', icon: 'scaffolder', url: retryUrl }];
   let approvalStep: string | undefined;
   let state: 'running' | 'holding' | 'waiting' | 'approved' = 'running';
-  return event => {
+  return async event => {
     const { type, body } = event;
     if (type === 'recovered') state = 'running';
     if (type === 'log' && body.message.includes(PHRASES.taskHeld))
@@ -30,8 +31,17 @@ export function createWaitingEventMapper(
     if (type === 'log' && body.message.startsWith(`${UNDECIDED}: `)) {
       state = 'waiting';
       approvalStep = body.stepId;
-      const message = 'People decide';
-      return { ...event, body: { ...body, message, status: 'open' } };
+      // The page keeps a step's timer running until an event ends the step.
+      return [
+        {
+          ...event,
+          body: { ...body, message: 'The task pauses', status: 'completed' },
+        },
+        {
+          ...event,
+          body: { ...body, message: 'People decide', status: 'open' },
+        },
+      ];
     }
     if (type === 'log' && state === 'waiting' && didNotRun(body)) {
       const message = `Step ${body.stepId} waits for the decision`;
@@ -50,11 +60,7 @@ export function createWaitingEventMapper(
       const failed = { ...body, output: { links } };
       return state === 'approved' ? { ...event, body: failed } : event;
     }
-    const text = error.message.replace(RETRY_LINK, 'select Retry here');
-    const output = {
-      text: [{ title: 'People decide', content: `${text}.` }],
-      links,
-    };
+    const output = { text: [await describeWait(error.message)], links };
     const waiting = { ...rest, output };
     return { ...event, body: waiting };
   };

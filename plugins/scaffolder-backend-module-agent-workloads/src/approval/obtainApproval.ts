@@ -14,6 +14,7 @@ import {
   createIdempotencyKey,
   requireValidPreview,
   buildWorkloadPath,
+  PHRASES,
 } from '../actions/launch';
 import {
   getInitiatorOptions,
@@ -85,10 +86,11 @@ export async function obtainApproval(
       )}. ${link}. Once that is resolved, ${formatRetryLink(ctx)}`,
     );
   // The message is either what is missing ("1 approval from …"), or a sentence about a problem or a denial.
-  const waits = /^[A-Z]/.test(statusMessage) ? 'waits.' : 'waits for';
+  const waits =
+    PHRASES.taskWaits + (/^[A-Z]/.test(statusMessage) ? '.' : ' for');
   if (!approval || approval.state === 'Waiting')
     throw new UndecidedError(
-      `This task ${waits} ${toClause(
+      `${waits} ${toClause(
         statusMessage,
       )}. ${link}. After the decision, ${formatRetryLink(ctx)}`,
     );
