@@ -108,7 +108,7 @@ function Decisions(props: { gates: readonly DecidedGate[]; search: string }) {
 
 /** A decision can outlive its run. */
 function toRowRun(gate: DecidedGate): RowRun {
-  return gate.run ?? { ...gate, pipeline: undefined };
+  return gate.run ?? { ...gate, pipeline: undefined, standing: undefined };
 }
 
 function formatGateName(

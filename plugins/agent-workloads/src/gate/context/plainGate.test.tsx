@@ -352,6 +352,7 @@ describe('supplied outputs', () => {
           pipeline: 'terraform',
           nodeId: 'approve',
           outcome: 'Answered',
+          standing: undefined,
           answers: { apply: 'no' },
           by: [],
           at: LATER,
