@@ -2661,6 +2661,14 @@ export const spec = {
             }
           },
           {
+            "name": "sinceCreation",
+            "in": "query",
+            "description": "Leaves out the runs of a deleted schedule, CronWorkflow, pipeline or environment that had the name in this query. It needs `cluster` and `namespace`.",
+            "schema": {
+              "type": "boolean"
+            }
+          },
+          {
             "name": "beganSince",
             "in": "query",
             "allowReserved": true,
@@ -11593,7 +11601,7 @@ export const spec = {
       },
       "Objection": {
         "type": "object",
-        "description": "Records that an approver rejected, sent back, excluded or edited the same action in this pipeline within the last 30 days, so it can't be auto-approved. An approval of the action by people lifts the objection. The optional fields are present only if the caller may read that run.",
+        "description": "Records that an approver rejected, sent back, excluded or edited this action, or one with the same parameters, in this pipeline within the last 30 days, so it can't be auto-approved. An approval of the action by people lifts the objection. `by`, `comment`, `parameters` and `gate` are present only if the caller may read that run.",
         "required": [
           "kind",
           "at"
@@ -11626,6 +11634,23 @@ export const spec = {
             "type": "object",
             "additionalProperties": true,
             "description": "The parameters that the approver entered instead, if `kind` is `edited`."
+          },
+          "otherAction": {
+            "type": "object",
+            "description": "Present if the objection was to an action with the same parameters, but another title or `kind`.",
+            "required": [
+              "isSameKind"
+            ],
+            "properties": {
+              "title": {
+                "type": "string",
+                "description": "The title of that action. Present only if the caller may read that run."
+              },
+              "isSameKind": {
+                "type": "boolean",
+                "description": "True if both actions declare the same `kind`."
+              }
+            }
           },
           "gate": {
             "$ref": "#/components/schemas/GateLink"

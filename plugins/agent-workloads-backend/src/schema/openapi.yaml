@@ -730,6 +730,7 @@ paths:
         - { name: target, in: query, allowReserved: true, description: Returns only workloads that work on the catalog entity with this ref., schema: { type: string, maxLength: 253 } }
         - { name: createdSince, in: query, allowReserved: true, description: Returns only workloads created at or after this time., schema: { type: string, format: date-time } }
         - { name: createdUntil, in: query, allowReserved: true, description: Returns only workloads created at or before this time., schema: { type: string, format: date-time } }
+        - { name: sinceCreation, in: query, description: 'Leaves out the runs of a deleted schedule, CronWorkflow, pipeline or environment that had the name in this query. It needs `cluster` and `namespace`.', schema: { type: boolean } }
         - { name: beganSince, in: query, allowReserved: true, description: Returns only workloads whose `beganAt` is at or after this time., schema: { type: string, format: date-time } }
         - { name: beganUntil, in: query, allowReserved: true, description: Returns only workloads whose `beganAt` is at or before this time., schema: { type: string, format: date-time } }
         - { name: finishedSince, in: query, allowReserved: true, description: Returns only workloads that have finished since this time., schema: { type: string, format: date-time } }
@@ -3120,7 +3121,7 @@ components:
         otherGates: { type: array, items: { type: string }, description: "The names of the run's other gates at which the same action is up for approval. The backend runs the action once, and only if all of those gates approve it with the same parameters." }
     Objection:
       type: object
-      description: Records that an approver rejected, sent back, excluded or edited the same action in this pipeline within the last 30 days, so it can't be auto-approved. An approval of the action by people lifts the objection. The optional fields are present only if the caller may read that run.
+      description: Records that an approver rejected, sent back, excluded or edited this action, or one with the same parameters, in this pipeline within the last 30 days, so it can't be auto-approved. An approval of the action by people lifts the objection. `by`, `comment`, `parameters` and `gate` are present only if the caller may read that run.
       required: [kind, at]
       properties:
         kind: { type: string, enum: [rejected, sentBack, excluded, edited], description: How the approver objected to the action. }
@@ -3128,6 +3129,13 @@ components:
         by: { type: string, description: The entity ref of the approver who objected. }
         comment: { type: string, description: 'The comment that the approver gave with the objection, cut at 1,024 characters.' }
         parameters: { type: object, additionalProperties: true, description: 'The parameters that the approver entered instead, if `kind` is `edited`.' }
+        otherAction:
+          type: object
+          description: Present if the objection was to an action with the same parameters, but another title or `kind`.
+          required: [isSameKind]
+          properties:
+            title: { type: string, description: The title of that action. Present only if the caller may read that run. }
+            isSameKind: { type: boolean, description: True if both actions declare the same `kind`. }
         gate: { $ref: '#/components/schemas/GateLink' }
     PortalResult:
       type: object

@@ -3970,7 +3970,7 @@ export interface components {
             /** @description The names of the run's other gates at which the same action is up for approval. The backend runs the action once, and only if all of those gates approve it with the same parameters. */
             otherGates?: string[];
         };
-        /** @description Records that an approver rejected, sent back, excluded or edited the same action in this pipeline within the last 30 days, so it can't be auto-approved. An approval of the action by people lifts the objection. The optional fields are present only if the caller may read that run. */
+        /** @description Records that an approver rejected, sent back, excluded or edited this action, or one with the same parameters, in this pipeline within the last 30 days, so it can't be auto-approved. An approval of the action by people lifts the objection. `by`, `comment`, `parameters` and `gate` are present only if the caller may read that run. */
         Objection: {
             /**
              * @description How the approver objected to the action.
@@ -3989,6 +3989,13 @@ export interface components {
             /** @description The parameters that the approver entered instead, if `kind` is `edited`. */
             parameters?: {
                 [key: string]: unknown;
+            };
+            /** @description Present if the objection was to an action with the same parameters, but another title or `kind`. */
+            otherAction?: {
+                /** @description The title of that action. Present only if the caller may read that run. */
+                title?: string;
+                /** @description True if both actions declare the same `kind`. */
+                isSameKind: boolean;
             };
             gate?: components["schemas"]["GateLink"];
         };
@@ -7339,6 +7346,8 @@ export interface operations {
                 createdSince?: string;
                 /** @description Returns only workloads created at or before this time. */
                 createdUntil?: string;
+                /** @description Leaves out the runs of a deleted schedule, CronWorkflow, pipeline or environment that had the name in this query. It needs `cluster` and `namespace`. */
+                sinceCreation?: boolean;
                 /** @description Returns only workloads whose `beganAt` is at or after this time. */
                 beganSince?: string;
                 /** @description Returns only workloads whose `beganAt` is at or before this time. */

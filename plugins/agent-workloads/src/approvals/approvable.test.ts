@@ -107,6 +107,32 @@ it.each<[string, GateDossier, ReturnType<typeof getReasonToOpenGate>]>([
     'objection',
   ],
   [
+    'an objection to another action of the same kind',
+    dossier(one, [
+      {
+        objection: {
+          kind: 'rejected',
+          at: selected.at,
+          otherAction: { isSameKind: true },
+        },
+      },
+    ]),
+    'objection',
+  ],
+  [
+    'an objection to another kind of action',
+    dossier(one, [
+      {
+        objection: {
+          kind: 'rejected',
+          at: selected.at,
+          otherAction: { isSameKind: false },
+        },
+      },
+    ]),
+    undefined,
+  ],
+  [
     'an action that runs with the permissions of the approver',
     dossier([{ ...pay(), use: 'bank:pay' }], [{ portal: { title: 'Pay' } }]),
     'permissions',

@@ -72,7 +72,9 @@ export function getReasonToOpenGate(
     return questions.length > 0 ? 'question' : 'details';
   // An approval of everything would replace what another approver changed.
   if (findLastApproval(gate.decisions)?.selection) return 'selection';
-  if (actions.some(({ objection }) => objection)) return 'objection';
+  const isObjected = ({ objection }: GateDossier['actions'][number]) =>
+    objection && (objection.otherAction?.isSameKind ?? true);
+  if (actions.some(isObjected)) return 'objection';
   if (questions.length > 0) return 'question';
   if (gate.policy?.reasons.some(({ code }) => code === 'incomplete'))
     return 'incomplete';

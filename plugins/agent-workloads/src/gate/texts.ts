@@ -349,6 +349,13 @@ export const gateMessages = {
     sentBack: 'sent this back before',
     excluded: 'excluded this before',
     edited: 'edited this before',
+    other: {
+      hidden: 'another action',
+      rejected: 'rejected {{action}}, which had the same parameters',
+      sentBack: 'sent back {{action}}, which had the same parameters',
+      excluded: 'excluded {{action}}, which had the same parameters',
+      edited: 'edited {{action}}, which had the same parameters',
+    },
   },
   requested: {
     instead: 'Requested instead:',

@@ -1,10 +1,10 @@
-import type {
-  Objection,
-  WorkloadGate,
-} from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
 import { computeDigest } from '../domain/digest';
-import { OBJECTION_DAYS } from '../domain/gate/objections';
+import {
+  OBJECTION_DAYS,
+  type StoredObjection,
+} from '../domain/gate/objections';
 import { toKubeTimestamp } from '../domain/time';
 
 /** A gate, and the pipeline whose objections count there. */
@@ -46,7 +46,7 @@ export class ObjectionStore {
   /** Idempotent: recording an objection again does not undo its clearing. */
   async add(
     scope: ObjectionScope,
-    objections: ReadonlyMap<string, Objection>,
+    objections: ReadonlyMap<string, StoredObjection>,
   ): Promise<void> {
     if (objections.size === 0) return;
     const rows = [...objections].map(([action, objection]) => ({
@@ -71,7 +71,7 @@ export class ObjectionStore {
   }
 
   /**
-   * Finds the latest objection from another gate to each of these actions. An objection that applied when the gate
+   * Finds the objections from other gates to each of these actions, oldest first. An objection that applied when the gate
    * opened keeps applying there, so that a waiting gate is never auto-approved because people approved the same action
    * elsewhere.
    */
@@ -79,7 +79,7 @@ export class ObjectionStore {
     scope: ObjectionScope,
     keys: readonly string[],
     until?: string,
-  ): Promise<Map<string, Objection>> {
+  ): Promise<Map<string, StoredObjection[]>> {
     const { workflowUid, nodeId, openedAt } = scope;
     const query = this.#selectByActions(scope, keys)
       .where('at', '>', daysBefore(openedAt, OBJECTION_DAYS))
@@ -92,11 +92,11 @@ export class ObjectionStore {
       .orderBy('at');
     if (until !== undefined) query.where('at', '<=', until);
     const rows = await query.select('action', 'record');
-    const latest = new Map(rows.map(row => [withoutKind(row.action), row]));
+    const byContent = Map.groupBy(rows, row => withoutKind(row.action));
     return new Map(
       keys.flatMap(key => {
-        const row = latest.get(withoutKind(key));
-        return row ? [[key, JSON.parse(row.record)]] : [];
+        const found = byContent.get(withoutKind(key));
+        return found ? [[key, found.map(row => JSON.parse(row.record))]] : [];
       }),
     );
   }

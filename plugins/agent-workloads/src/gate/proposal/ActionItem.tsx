@@ -148,9 +148,10 @@ export const ActionItem = memo((props: Props) => {
     action.verdict !== 'allow' &&
     !action.reason?.message.includes(percent);
   const isRequestInObjection =
-    requested === 'excluded'
+    !objection?.otherAction &&
+    (requested === 'excluded'
       ? objection?.kind === 'excluded'
-      : objection?.parameters !== undefined;
+      : objection?.parameters !== undefined);
   const checkbox = context.hasCheckboxes ? select : undefined;
   const indent = checkbox ? classes.indented : '';
   return (

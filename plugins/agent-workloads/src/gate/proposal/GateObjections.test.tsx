@@ -170,6 +170,27 @@ describe('Send back', () => {
   });
 });
 
+it('names the action that an objection was about, if that is another one', async () => {
+  const objection = { kind: 'rejected' as const, at };
+  const otherAction = { title: 'Delete logs & <traces>', isSameKind: false };
+  await renderGate(
+    refunds(2),
+    {},
+    {
+      judged: [
+        { objection: { ...objection, by: ADAM, otherAction } },
+        { objection: { ...objection, otherAction: { isSameKind: false } } },
+      ],
+    },
+  );
+  expect(await findAction('Refund 0')).toHaveTextContent(
+    `${ADAM} rejected “Delete logs & <traces>”, which had the same parameters`,
+  );
+  expect(await findAction('Refund 1')).toHaveTextContent(
+    'Someone rejected another action, which had the same parameters',
+  );
+});
+
 it('shows an earlier objection, with as much as the user may read', async () => {
   const comment = '<b>Fraud</b>, see [this](http://evil.example)';
   const gate = { workload: 'old', uid: 'u', attempt: 2, nodeId: 'n', at };

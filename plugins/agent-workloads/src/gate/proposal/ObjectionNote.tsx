@@ -33,12 +33,13 @@ const useStyles = makeStyles(theme => ({
   },
 }));
 
-/** An earlier objection to the same action. It has details only if the user may read that run. */
+/** An earlier objection to the action, or to one with its parameters. It has details only if the user may read that run. */
 export const ObjectionNote = (props: {
   action: ProposedAction;
   objection: Objection;
 }) => {
-  const { kind, at, by, comment, parameters, gate } = props.objection;
+  const { kind, at, by, comment, parameters, gate, otherAction } =
+    props.objection;
   const t = useText();
   const classes = useStyles();
   return (
@@ -51,7 +52,13 @@ export const ObjectionNote = (props: {
         ) : (
           t('gate.objection.someone')
         )}{' '}
-        {t(`gate.objection.${kind}`)}
+        {otherAction
+          ? t(`gate.objection.other.${kind}`, {
+              action: otherAction.title
+                ? `“${otherAction.title}”`
+                : t('gate.objection.other.hidden'),
+            })
+          : t(`gate.objection.${kind}`)}
       </strong>
       {' · '}
       <WhenInView text={at}>

@@ -4,7 +4,11 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { stringifyError } from '@backstage/errors';
 import type { Dossier } from '../../domain/gate/dossier';
-import { computeObjectionKey } from '../../domain/gate/objections';
+import {
+  chooseObjection,
+  computeObjectionKey,
+  type StoredObjection,
+} from '../../domain/gate/objections';
 import { ignoreNotFound } from '../../runtime/ignoreNotFound';
 import { loadAttempt } from '../read/loadAttempt';
 import type { CallContext } from '../callers/CallerResolver';
@@ -19,7 +23,7 @@ interface PipelineRef {
 /** Each earlier run costs a lookup. Objections from further runs are shown without their details. */
 const MAX_RUNS = 20;
 
-/** Earlier objections to the gate's actions, in their order. Who objected, and why, is only for callers who may read that run. */
+/** Earlier objections to the gate's actions, in their order. Who objected, to what and why, is only for callers who may read that run. */
 export async function listObjections(
   context: CallContext<GateServices>,
   ref: PipelineRef,
@@ -29,17 +33,23 @@ export async function listObjections(
     computeObjectionKey(proposed),
   );
   const found = await findObjections(context, ref, dossier, keys);
+  const chosen = dossier.actions.map(({ proposed }, index) =>
+    chooseObjection(found.get(keys[index] ?? '') ?? [], proposed),
+  );
   const links = new Map(
-    [...found.values()].flatMap(({ gate }) => (gate ? [[gate.uid, gate]] : [])),
+    chosen.flatMap(each => (each?.gate ? [[each.gate.uid, each.gate]] : [])),
   );
   const readable = new Set<string | undefined>();
   for (const link of [...links.values()].slice(-MAX_RUNS))
     if (await mayRead(context, ref, link)) readable.add(link.uid);
-  return keys.map(key => {
-    const objection = found.get(key);
-    return !objection || readable.has(objection.gate?.uid)
-      ? objection
-      : { kind: objection.kind, at: objection.at };
+  return chosen.map(objection => {
+    if (!objection || readable.has(objection.gate?.uid)) return objection;
+    const { kind, at, otherAction: other } = objection;
+    return {
+      kind,
+      at,
+      ...(other && { otherAction: { isSameKind: other.isSameKind } }),
+    };
   });
 }
 
@@ -48,7 +58,7 @@ async function findObjections(
   ref: PipelineRef,
   { gate }: Dossier,
   keys: readonly string[],
-): Promise<Map<string, Objection>> {
+): Promise<Map<string, StoredObjection[]>> {
   const { objections, clusters, logger } = services;
   const clusterUid = clusters.get(ref.cluster)?.clusterUid;
   if (!clusterUid || keys.length === 0 || gate.terms.mode === 'Policy')

@@ -128,6 +128,40 @@ it('holds an objection under every kind, until people approve the kind that they
   expect((await proposedAgain(refund)).gate('gate')?.state).toBe('Approved');
 });
 
+it('names the action that an objection was about, if only the parameters are the same', async () => {
+  const parameters = { year: 2023 };
+  const action = (title: string, kind?: string) => ({
+    title,
+    kind,
+    parameters,
+  });
+  const reject = async (proposed: object, text: string) => {
+    const run = portal.launch(TASKS, [{ id: 'a', ...proposed }]);
+    await portal.settle();
+    await run.decide('gate', { decision: 'reject', comment: text });
+    await portal.api.clock.advance(1000);
+  };
+  const show = async (proposed: object) =>
+    (await (await proposedAgain(proposed)).dossier('gate')).actions[0]
+      ?.objection;
+  portal.policy.verdict = 'review';
+  await reject(action('Delete logs', 'delete'), 'Keep them');
+  await reject(action('Close the books', 'close'), 'Too early');
+
+  for (const other of [action('Send report'), action('Send report', 'send')])
+    expect(await show(other)).toMatchObject({
+      comment: 'Too early',
+      otherAction: { title: 'Close the books', isSameKind: false },
+    });
+  expect(await show(action('Delete traces', 'delete'))).toMatchObject({
+    comment: 'Keep them',
+    otherAction: { title: 'Delete logs', isSameKind: true },
+  });
+  const same = await show(action('Delete logs', 'delete'));
+  expect(same?.comment).toBe('Keep them');
+  expect(same).not.toHaveProperty('otherAction');
+});
+
 it('applies and clears an objection from before the agent named kinds', async () => {
   await decided(REJECT);
   const run = await proposedAgain({ kind: 'refund' });

@@ -19,7 +19,7 @@ export const OBJECTION_DAYS = 30;
 
 export const OBJECTED_REASON: PolicyReason = {
   code: 'objected',
-  message: `${PHRASES.needsApproval}: someone objected to the same action within the last ${OBJECTION_DAYS} days.`,
+  message: `${PHRASES.needsApproval}: someone objected to this action, or to one with the same parameters, within the last ${OBJECTION_DAYS} days.`,
 };
 
 export const OBJECTIONS_UNREADABLE_REASON: PolicyReason = {
@@ -31,6 +31,11 @@ export const OBJECTIONS_UNREADABLE_REASON: PolicyReason = {
 export interface ObjectedActions {
   ids: readonly string[];
   reason: PolicyReason;
+}
+
+/** An objection with the action that it was about. Releases up to 0.8.0 didn't store that. */
+export interface StoredObjection extends Omit<Objection, 'otherAction'> {
+  action?: Pick<ProposedAction, 'title' | 'kind'>;
 }
 
 /** Identifies an action across runs. Ids don't count, because agents make up new ones. Expects filled-in defaults. */
@@ -81,8 +86,8 @@ export function listObjectableActions({
 export function findObjections(
   decisions: readonly GateDecision[],
   actions: readonly ProposedAction[],
-): Map<string, Objection> {
-  const objections = new Map<string, Objection>();
+): Map<string, StoredObjection> {
+  const objections = new Map<string, StoredObjection>();
   for (const decision of decisions) {
     const { by, at } = decision;
     // Each of up to 1,000 actions gets a copy.
@@ -94,7 +99,12 @@ export function findObjections(
       const parameters = Object.hasOwn(edited, action.id)
         ? edited[action.id]
         : undefined;
-      const base = { by, at, ...(comment && { comment }) };
+      const base = {
+        by,
+        at,
+        action: { title: action.title, kind: action.kind },
+        ...(comment && { comment }),
+      };
       const kind = excludedIds.has(action.id)
         ? 'excluded'
         : getVetoKind(decision);
@@ -104,6 +114,29 @@ export function findObjections(
     }
   }
   return objections;
+}
+
+/**
+ * Picks the latest objection to this very action, or else the latest to one with its parameters. An agent chooses titles
+ * and kinds, so both keep the action from being auto-approved. But approvers must see which action was meant.
+ */
+export function chooseObjection(
+  oldestFirst: readonly StoredObjection[],
+  { use, title, kind }: ProposedAction,
+): Objection | undefined {
+  const shown = oldestFirst.map(({ action, ...objection }): Objection => {
+    if (!action || use !== undefined) return objection;
+    const hasKinds = Boolean(kind && action.kind);
+    const isSameKind = hasKinds && kind === action.kind;
+    return title === action.title && (isSameKind || !hasKinds)
+      ? objection
+      : { ...objection, otherAction: { title: action.title, isSameKind } };
+  });
+  return (
+    shown.findLast(({ otherAction }) => !otherAction) ??
+    shown.findLast(({ otherAction }) => otherAction?.isSameKind) ??
+    shown.at(-1)
+  );
 }
 
 /** A verdict that requires a review of these actions, to be joined with those of the policies. */
