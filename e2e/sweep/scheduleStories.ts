@@ -54,7 +54,7 @@ async function expectBarred(people: People, by: string): Promise<void> {
     },
     [403, 404, 409],
   );
-  if (status < 404 && !body.error?.includes('your own request'))
+  if (status < 404 && !/own request|values you chose/.test(body.error ?? ''))
     throw new Error(`${by} wasn't refused as an author, but got ${status}`);
 }
 

@@ -92,6 +92,7 @@ const REWORDED_REASONS: Array<[string, string]> = [
     `chose the values that this ${word} repeats, last saved the run's schedule`,
     "launched or scheduled the run's values before",
   ]),
+  ['your own request. You ', 'a run whose values you chose. You '],
 ];
 
 /** What an update changes on purpose: a new default policy has other titles and approves no gate that waits, and the embedded cluster installs the new example pipeline. */
@@ -123,11 +124,12 @@ const updated = (file: string, answer: unknown) =>
     // The viewer launched the run that a colleague retried, and is now told that first.
     if (value?.nodeId === 'start_2' && value.viewer?.code === 'not-approver')
       return { ...value, viewer: { mayDecide: false, code: 'self-approval' } };
-    if (value?.mayDecide === false) {
-      const [before, now] =
-        REWORDED_REASONS.find(([old]) => value.reason?.includes(old)) ?? [];
-      if (before)
-        return { ...value, reason: value.reason.replace(before, now) };
+    if (value?.mayDecide === false && value.reason) {
+      const reason = REWORDED_REASONS.reduce(
+        (text, [before, now]) => text.replace(before, now),
+        String(value.reason),
+      );
+      return { ...value, reason };
     }
     return value?.name === 'visual-analysis-template' && value.gates
       ? { name: value.name, namespace: value.namespace, gates: value.gates }

@@ -343,7 +343,7 @@ it("lets neither the operator nor the failed run's creator approve", async () =>
   const approval = { decision: 'approve', comment: 'Reviewed' } as const;
   for (const author of [people.petra, people.rita])
     await expect(author.decide(ref, approval)).rejects.toThrow(
-      "You can't approve your own request",
+      "You can't approve a run whose values you chose",
     );
   await people.adam.decide(ref, approval);
   expect((await team.untilCompleted(workflow)).status.phase).toBe('Succeeded');

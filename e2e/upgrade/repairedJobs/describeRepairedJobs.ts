@@ -109,7 +109,7 @@ export function describeRepairedJobs(getProduct: () => Product): void {
         });
         await expect(
           petra.decide(run, { decision: 'approve' }),
-        ).rejects.toThrow("You can't approve your own request");
+        ).rejects.toThrow("You can't approve a run whose values you chose");
 
         await adam.decide(run, { decision: 'approve' });
 

@@ -15,9 +15,18 @@ it.each<[Partial<GateEnd>, string]>([
   [
     {
       state: 'Rejected',
-      outcome: { by: ['a'], comment: 'No', sentBack: true },
+      standing: 'SentBack',
+      outcome: { by: ['a'], comment: 'No' },
     },
     'Sent back by <a>: No',
+  ],
+  [
+    { state: 'Approved', standing: 'Revoked', outcome: { by: ['a'] } },
+    'Approved by <a>, but later revoked',
+  ],
+  [
+    { state: 'Approved', standing: 'NothingApproved', outcome: { by: ['a'] } },
+    'All actions excluded by <a>',
   ],
   [{ state: 'TimedOut' }, 'Nobody decided before <2026-12-22>'],
   [

@@ -6,6 +6,8 @@
 export interface GateEnd {
   /** How the gate ended, such as `Approved`, `Rejected` or `TimedOut`. */
   state: string;
+  /** A more specific outcome, such as `SentBack` or `Revoked`. */
+  standing?: string;
   /** The recorded reason why the gate ended. Used if there is no `outcome`. */
   reason?: string;
   /** The timestamp by which approvers had to decide. Used only if `state` is `TimedOut`. */
@@ -15,7 +17,7 @@ export interface GateEnd {
   /** The entity refs of the users whose approvals count. */
   given: readonly string[];
   /** Who decided, with their comment. Absent if the controller did not end the gate. */
-  outcome?: { by: readonly string[]; comment?: string; sentBack?: boolean };
+  outcome?: { by: readonly string[]; comment?: string };
 }
 
 /**
@@ -27,7 +29,7 @@ export function gateEndText(
   gate: GateEnd,
   say: { person(ref: string): string; time(time: string): string },
 ): string {
-  const { state, outcome, given } = gate;
+  const { state, standing = state, outcome, given } = gate;
   const named = (refs: readonly string[]) => refs.map(say.person).join(', ');
   if (state === 'TimedOut') {
     const before = `before ${say.time(gate.deadline)}`;
@@ -44,8 +46,13 @@ export function gateEndText(
       ? 'Somebody stopped the run'
       : reason;
   }
-  const what = `${outcome.sentBack ? 'Sent back' : state} by ${named(
-    outcome.by,
-  )}`;
+  const by = `by ${named(outcome.by)}`;
+  const sentences: Record<string, string> = {
+    SentBack: `Sent back ${by}`,
+    Answered: `Answered ${by}`,
+    NothingApproved: `All actions excluded ${by}`,
+    Revoked: `Approved ${by}, but later revoked`,
+  };
+  const what = sentences[standing] ?? `${state} ${by}`;
   return outcome.comment ? `${what}: ${outcome.comment}` : what;
 }

@@ -223,6 +223,7 @@ describe('WorkloadPage', () => {
           {
             ...gate,
             state: 'Rejected',
+            standing: 'SentBack',
             outcome: {
               state: 'Rejected',
               by: ['user:default/ada'],

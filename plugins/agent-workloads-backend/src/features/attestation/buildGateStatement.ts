@@ -5,7 +5,7 @@ import {
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { GateValues } from '../../core/api/artifacts/showGateValues';
-import type { Revocation } from '../../core/api/gates/findRevocation';
+import type { Revocation } from '../../core/api/views/findRevocation';
 import { toDecisionView } from '../../core/api/views/toGateView';
 import type { ActionRecord } from '../../core/domain/actions/actionRecords';
 import type { Proposal } from '../../core/domain/contract/proposal';

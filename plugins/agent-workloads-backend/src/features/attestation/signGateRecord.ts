@@ -14,7 +14,7 @@ import {
   type ReadOptions,
 } from '../../core/api/artifacts/readArtifacts';
 import { showGateValues } from '../../core/api/artifacts/showGateValues';
-import { findRevocation } from '../../core/api/gates/findRevocation';
+import { findRevocation } from '../../core/api/views/findRevocation';
 import { getAttemptMask } from '../../core/api/read/getAttemptMask';
 import type { AttemptSnapshot } from '../../core/api/read/AttemptReader';
 import {

@@ -8,7 +8,10 @@ import {
   narrowFilter,
   SCOPE_COLUMNS,
 } from '../../core/storage/history/narrowFilter';
-import type { HistoryFilter } from '../../core/storage/history/records';
+import type {
+  AttemptRecord,
+  HistoryFilter,
+} from '../../core/storage/history/records';
 import { selectTuples } from '../../core/storage/selectTuples';
 import { addUp, listEvents, type Sums } from './sums';
 
@@ -117,6 +120,30 @@ export class InsightStore {
       owner,
       ...JSON.parse(sums),
     }));
+  }
+
+  /**
+   * The requests that were approved around these days, and whose deletion may have revoked that. The sums lack them,
+   * because a revocation doesn't change the attempt.
+   */
+  async listDeletedRequests(
+    from: string,
+    to: string,
+    readable?: HistoryFilter,
+  ): Promise<AttemptRecord[]> {
+    // A day more on each side covers every time zone.
+    const since = addDays(from, -1);
+    const deleted = this.#db('requests')
+      .whereNotNull('deleted_by')
+      .select('workload_uid');
+    const query = this.#db('attempts')
+      .whereIn('workload_uid', deleted)
+      .where({ attempt: 1 })
+      .whereNot('phase', 'Rejected')
+      .where('created_at', '<', addDays(to, 2))
+      .whereRaw('coalesce(finished_at, ?) >= ?', [since, since]);
+    if (readable) applyFilter(query, readable);
+    return (await query.select('record')).map(parseAttemptRow);
   }
 
   /** The first day that retention has left complete. Empty if nothing was pruned. */

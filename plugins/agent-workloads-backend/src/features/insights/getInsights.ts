@@ -6,6 +6,8 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { findClusterProblem } from '../../core/api/inventory/cacheGaps';
 import type { AllowedWorkloads } from '../../core/api/permissions/WorkloadPermissions';
+import { findRevocation } from '../../core/api/views/findRevocation';
+import type { AttemptRecord } from '../../core/storage/history/records';
 import { addDays, toLocalDay } from '../../core/domain/rules/days';
 import { createTemplateLookup } from '../../core/kube/templates';
 import {
@@ -51,12 +53,14 @@ export async function getInsights(
   const to = addDays(toLocalDay(clock.now(), timeZone), -7 * weeksAgo);
   const from = addDays(to, -6);
   const start = from < firstDay ? firstDay : from;
-  const [days, costs, losses, merged] = await Promise.all([
+  const [days, costs, losses, merged, deleted] = await Promise.all([
     store.listDays(start, to, filter),
     context.usageStore.listDays(start, to, {}, filter),
     context.usageStore.listLosses({ from: start, to }),
     new PullRequestStore(context).countMerged(start, to, filter),
+    store.listDeletedRequests(start, to, filter),
   ]);
+  const revoked = await listRevoked(context, deleted);
   const rows = [
     ...joinCosts(
       days.map(row => withoutOthersRequest(row, readable)),
@@ -64,6 +68,7 @@ export async function getInsights(
       row => runsNoPod(context, row),
     ),
     ...merged.days,
+    ...revoked.filter(({ day }) => start <= day && day <= to),
     ...(weeksAgo === 0 ? listWaiting(context, readable, to) : []),
   ];
   const byDay = Array.from({ length: 7 }, (_, index) => addDays(from, index))
@@ -116,6 +121,33 @@ function withoutOthersRequest(row: Row, readable: AllowedWorkloads): Row {
     !readable.includes({ ...row, name, privateKind: 'request' })
     ? { ...row, longestWait: undefined }
     : row;
+}
+
+/** A revoked approval counts on the day that it was given. */
+async function listRevoked(
+  context: CallContext<InsightServices>,
+  deleted: readonly AttemptRecord[],
+): Promise<Row[]> {
+  const rows: Row[] = [];
+  for (const record of deleted) {
+    const { cluster, namespace, owner = '', status } = record;
+    const approvals = (status.gates ?? []).flatMap(({ state, resolution }) =>
+      state === 'Approved' && resolution ? resolution : [],
+    );
+    if (approvals.length === 0) continue;
+    if (!(await findRevocation(context, context.attempts.fromRecord(record))))
+      continue;
+    for (const { at } of approvals)
+      rows.push({
+        day: toLocalDay(at, context.settings.timeZone),
+        cluster,
+        namespace,
+        pipeline: record.pipeline.name,
+        owner: owner.toLowerCase(),
+        revoked: 1,
+      });
+  }
+  return rows;
 }
 
 function listWaiting(

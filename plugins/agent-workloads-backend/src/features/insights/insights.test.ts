@@ -244,6 +244,28 @@ describe.each([
     expect((await get()).total).toMatchObject(expected);
   });
 
+  it('tells apart the gates that were sent back, also in the sums of an earlier version', async () => {
+    const { add, get, db } = await start();
+    const sentBack = decided(1, { state: 'Rejected', sentBack: true });
+    await add(anAttempt('one', sentBack));
+    await get();
+    await db.migrate.down({
+      directory: MIGRATIONS,
+      name: '20270154_insight_outcomes.js',
+    });
+    await db('insight_days').update({ sums: '{"runs":1,"changed":1}' });
+    await db('attempts').update({
+      summed_events: JSON.stringify(['', sentBack.status.gates[0]?.nodeId]),
+    });
+    await migrate(db);
+    expect((await get()).total).toMatchObject({
+      runs: 1,
+      changed: 1,
+      sentBack: 1,
+      rejected: 0,
+    });
+  });
+
   it('counts an attempt once, however often it is archived and however many replicas add it', async () => {
     const { add, get, store } = await start();
     await add(anAttempt('one', { ended: false }));

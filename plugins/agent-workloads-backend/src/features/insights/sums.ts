@@ -1,15 +1,12 @@
 import type {
   InsightFigures,
   LongestWait,
+  ShownGateState,
   WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { POLICY_ACTOR } from '../../core/domain/actions/actionRecords';
 import { isBypassOfAttempt } from '../../core/domain/gate/isBypassOfAttempt';
-import {
-  getSuppliedAnswers,
-  type RecordedResolution,
-} from '../../core/domain/gate/resolution';
-import { readSelection } from '../../core/domain/gate/selection';
+import { classifyResolution } from '../../core/domain/gate/shownState';
 import { truncate } from '../../core/domain/text';
 import { computeStanding } from '../../core/domain/workload/standing';
 import type { AttemptRecord } from '../../core/storage/history/records';
@@ -17,7 +14,13 @@ import type { AttemptRecord } from '../../core/storage/history/records';
 const COUNTS = [
   ...(['runs', 'failed', 'autoApproved', 'rejectedByPolicy'] as const),
   ...(['approved', 'changed', 'rejected', 'expired', 'merged'] as const),
-  ...(['answered', 'bypassed'] as const),
+  ...([
+    'answered',
+    'bypassed',
+    'sentBack',
+    'nothingApproved',
+    'revoked',
+  ] as const),
 ];
 const AMOUNTS = [...COUNTS, 'costUsd'] as const;
 /** Each bucket of decision times is 10% longer than the last, so the median is off by at most 5%. */
@@ -28,6 +31,23 @@ type Run = Pick<
   AttemptRecord,
   'cluster' | 'namespace' | 'name' | 'workloadUid' | 'attempt' | 'spec'
 >;
+
+/** For each outcome, the count that people's decisions go to. */
+const DECISION_COUNTS: Partial<Record<ShownGateState, Count>> = {
+  Answered: 'answered',
+  Changed: 'changed',
+  NothingApproved: 'changed',
+  SentBack: 'changed',
+  Rejected: 'rejected',
+  TimedOut: 'expired',
+};
+
+/** A separate event, by the end of its ID, also completes the sums of earlier versions. */
+const DETAILS: Partial<Record<ShownGateState, [id: string, Sums]>> = {
+  NothingProposed: ['empty', { autoApproved: -1 }],
+  NothingApproved: ['excluded', { nothingApproved: 1 }],
+  SentBack: ['sent back', { sentBack: 1 }],
+};
 
 /** Figures in a form that can be added up. */
 export interface Sums extends Partial<Record<Count, number>> {
@@ -48,26 +68,24 @@ export function listEvents(
   const at = argoWorkflow?.createdAt ?? record.startedAt ?? record.createdAt;
   const outcomes = gates.flatMap(({ resolution, ...gate }) => {
     if (!resolution) return [];
-    const outcome = getSuppliedAnswers(gate, resolution)
-      ? 'answered'
-      : classify(resolution);
+    const shown = classifyResolution(gate, resolution);
+    const byPolicy = shown === 'Rejected' ? 'rejectedByPolicy' : 'autoApproved';
+    const isByPolicy = resolution.by.includes(POLICY_ACTOR);
+    const outcome = isByPolicy
+      ? byPolicy
+      : (DECISION_COUNTS[shown] ?? 'approved');
     const sums: Sums = { [outcome]: 1 };
     const wait = getWait(record, gate, resolution.at);
-    if (!resolution.by.includes(POLICY_ACTOR)) sums.longestWait = wait;
+    if (!isByPolicy) sums.longestWait = wait;
     if (sums.longestWait && outcome !== 'expired') {
       const bucket = Math.log(wait.seconds || 1) / Math.log(BUCKET_RATIO);
       sums.buckets = [Math.round(bucket)];
       sums.bucketCounts = [1];
     }
     const event = { id: gate.nodeId, at: resolution.at, sums };
-    // A separate event also corrects the sums of earlier versions, which counted such gates.
-    const correction = {
-      ...event,
-      id: `${gate.nodeId} empty`,
-      sums: { autoApproved: -1 },
-    };
-    return outcome === 'autoApproved' && gate.nothingFound
-      ? [event, correction]
+    const [id, detail] = DETAILS[shown] ?? [];
+    return detail
+      ? [event, { ...event, id: `${gate.nodeId} ${id}`, sums: detail }]
       : [event];
   });
   const bypasses = gates
@@ -88,16 +106,6 @@ export function listEvents(
     ...outcomes,
     ...bypasses,
   ];
-}
-
-function classify(resolution: RecordedResolution): Count {
-  const { state, by, sentBack } = resolution;
-  if (state === 'TimedOut') return 'expired';
-  if (by.includes(POLICY_ACTOR))
-    return state === 'Approved' ? 'autoApproved' : 'rejectedByPolicy';
-  if (state === 'Rejected') return sentBack ? 'changed' : 'rejected';
-  const { excluded, edited } = readSelection(resolution);
-  return excluded || edited ? 'changed' : 'approved';
 }
 
 export function getWait(

@@ -169,6 +169,12 @@ function registerGetWorkload(services: McpServices): void {
             .describe(
               'The status that Backstage displays for the workload. It is the state, such as Running, or a more specific one, such as Blocked (the run or one of its steps cannot start) or Expired (nobody approved in time)',
             ),
+          gateOutcome: z
+            .string()
+            .optional()
+            .describe(
+              'What Backstage displays instead of shown, if that would mislead: SentBack (an approver asked for changes), NothingApproved (approvers excluded every action) or Revoked (the approval was taken back)',
+            ),
           objective: z
             .string()
             .describe(
@@ -312,6 +318,7 @@ function toWorkloadOutput({
   phase,
   state,
   standing,
+  gateOutcome,
   objective,
   attempt,
   message,
@@ -321,6 +328,7 @@ function toWorkloadOutput({
     phase,
     state,
     shown: standing ?? state,
+    ...(gateOutcome && { gateOutcome }),
     objective,
     attempt,
     ...(message && { message }),

@@ -1,6 +1,7 @@
 import {
   gateEndText,
   waitingTaskOf,
+  type ShownGateState,
   type ShownState,
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -12,6 +13,10 @@ import {
 import { computeDigest } from '../../core/domain/digest';
 import { getEffectiveVotes } from '../../core/domain/gate/evaluateGate';
 import { readSelection } from '../../core/domain/gate/selection';
+import {
+  findGateOutcome,
+  getShownGateState,
+} from '../../core/domain/gate/shownState';
 import { getOriginalAttempt } from '../../core/domain/run/attempts';
 import { getArchivedKind } from '../../core/domain/run/runKind';
 import { isStartGate } from '../../core/domain/run/start/startGateId';
@@ -38,6 +43,20 @@ const RESULT_TITLES: Partial<Record<ShownState, string>> = {
   Differs: 'Check the outputs',
   NothingFound: 'Nothing found',
 };
+
+const GATE_TITLES: Partial<Record<ShownGateState, string>> = {
+  Changed: 'Approved with changes',
+  NothingApproved: 'No action approved',
+  SentBack: 'Sent back',
+  TimedOut: 'Expired',
+};
+
+/** An answer may be no, but it is no failure. */
+const PASSING_STATES: readonly ShownGateState[] = [
+  'Approved',
+  'Changed',
+  'Answered',
+];
 
 /** Backstage shows a green tick for the severity `normal`. */
 const RESULT_SEVERITIES: Partial<Record<ShownState, Payload['severity']>> = {
@@ -116,6 +135,7 @@ export function buildResultNotification(
           payload: getName =>
             buildRunResultPayload(
               run,
+              gates,
               getName,
               gate && describeGateResult(run, gate, getName),
             ),
@@ -132,19 +152,17 @@ export function buildResultNotification(
     waitingTaskOf(run.spec.orchestration.parameters);
   const { items } =
     run.gateActions?.find(actions => actions.nodeId === gate.nodeId) ?? {};
+  const shown = getShownGateState(gate);
   return {
     scope,
     content: computeDigest([gate.nodeId, gate.state]).slice(-16),
     payload: getName => ({
       link: buildGateLink(run, gate),
       topic: 'gate-result',
-      severity:
-        gate.state === 'Approved' || gate.state === 'Answered'
-          ? 'normal'
-          : 'high',
+      severity: PASSING_STATES.includes(shown) ? 'normal' : 'high',
       // Backstage would show a green tick, although the answer may be no.
-      ...(gate.state === 'Answered' && { icon: 'chat' }),
-      title: formatNotificationTitle(formatGateState(gate), run, gate),
+      ...(shown === 'Answered' && { icon: 'chat' }),
+      title: formatNotificationTitle(GATE_TITLES[shown] ?? shown, run, gate),
       description: joinSentences([
         task && 'Select Retry to continue your task',
         gate.state !== 'Approved' && describeEarlyActions(items),
@@ -193,16 +211,20 @@ function shouldNotifyRequester(
 /** Replaces the notification about the approval, so it repeats the approval. */
 function buildRunResultPayload(
   run: AttemptRecord,
+  gates: readonly WorkloadGate[],
   getName: DisplayNameLookup,
   approval: string | undefined,
 ): Payload {
   const shown = getDisplayState(run);
   const stopper = shown === 'Stopped' && run.status.stopRequest?.by;
+  const { phase, status } = run;
+  const outcome = findGateOutcome(computeStanding({ ...status, phase }), gates);
+  const title = outcome ? GATE_TITLES[outcome] : RESULT_TITLES[shown];
   return {
     link: buildWorkloadLink(run),
     topic: 'run-result',
-    severity: RESULT_SEVERITIES[shown] ?? 'high',
-    title: formatNotificationTitle(RESULT_TITLES[shown] ?? shown, run),
+    severity: outcome ? 'high' : (RESULT_SEVERITIES[shown] ?? 'high'),
+    title: formatNotificationTitle(title ?? shown, run),
     description: joinSentences([
       stopper ? describeStop(run, stopper, getName) : describeRunResult(run),
       approval,
@@ -237,11 +259,6 @@ function isFinalStep(
   return nodes.some(({ id, children }) => id === nodeId && !children.length);
 }
 
-function formatGateState({ state, resolution }: WorkloadGate): string {
-  if (resolution?.sentBack) return 'Sent back';
-  return state === 'TimedOut' ? 'Expired' : state;
-}
-
 function describeGateResult(
   run: AttemptRecord,
   gate: WorkloadGate,
@@ -251,15 +268,18 @@ function describeGateResult(
     ...gate,
     decisions: gate.decisions ?? [],
   });
+  const standing = getShownGateState(gate);
   const end = gateEndText(
     {
       ...gate,
+      standing,
       reason: gate.reason && toPublicReason(run, gate.reason),
       outcome: gate.resolution,
       given: approvals.map(({ by }) => by),
     },
     { person: getName, time: () => 'the deadline' },
   );
+  if (standing === 'NothingApproved') return end;
   const { excluded = [], edited = {} } = readSelection(gate.resolution ?? {});
   const formatCount = (count: number, what: string) =>
     count > 0 &&

@@ -373,6 +373,30 @@ describe('the notification to the requester', () => {
     );
   });
 
+  it('does not call it approved or completed if every action was excluded', () => {
+    const gate = closed('Approved', 'user:default/grace');
+    const selection = JSON.stringify({ excluded: ['a', 'b'] });
+    const emptied: WorkloadGate = {
+      ...gate,
+      policy: {
+        verdict: 'review',
+        engine: 'test',
+        evaluatedAt: gate.openedAt,
+        inputDigest: 'sha256:1',
+        actionVerdicts: 'rr',
+      },
+      resolution: gate.resolution && { ...gate.resolution, selection },
+    };
+    for (const run of [RUN, { ...RUN, ended: false }])
+      expect(resultOf(run, emptied)).toMatchObject({
+        severity: 'high',
+        title: expect.stringMatching(/^No action approved: /),
+        description: expect.stringContaining(
+          'All actions excluded by Name of user:default/grace',
+        ),
+      });
+  });
+
   it('has no words of a step that did something else', () => {
     const message = 'did what nobody approved: http://evil.test';
     const differs = {

@@ -329,7 +329,10 @@ function getStatusFromGate(
         ? describeDeniedProposal(policy)
         : policy?.deniedEdit;
     return needsPeople
-      ? { state, message: problem ?? denial ?? missing.join('; ') }
+      ? {
+          state,
+          message: problem ?? denial ?? gate.nobodyLeft ?? missing.join('; '),
+        }
       : { state: 'Pending', message: 'The request is being evaluated' };
   }
   const message = gateEndText(gate, {
@@ -338,7 +341,10 @@ function getStatusFromGate(
   });
   if (state === 'TimedOut') return { state: 'Expired', message };
   if (state === 'Rejected')
-    return { state: outcome?.sentBack ? 'SentBack' : state, message };
+    return {
+      state: gate.standing === 'SentBack' ? gate.standing : state,
+      message,
+    };
   if (state !== 'Approved') return { state: 'Failed', message };
   if (outcome?.state !== state)
     return {

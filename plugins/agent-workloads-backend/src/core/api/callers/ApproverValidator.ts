@@ -1,6 +1,11 @@
 import type { LoggerService } from '@backstage/backend-plugin-api';
-import type { GateTerms } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type {
+  GateTerms,
+  WorkloadGate,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { listUsersToConfirm, mayApprove } from '../../domain/gate/authors';
+import { getCurrentApprovers } from '../../domain/gate/deadlines';
+import { describeNobodyLeft } from '../../domain/gate/describeNobodyLeft';
 import type { GroupMembership } from '../permissions/roles/GroupMembership';
 
 export type Terms = Partial<
@@ -67,6 +72,27 @@ export class ApproverValidator {
       );
       return termsList.map(() => ({ problems: [], canBeApproved: true }));
     }
+  }
+
+  /** By node ID, what to do at the gates that nobody is left to approve. Empty if the catalog is unavailable. */
+  async describeNobodyLeft(
+    gates: readonly WorkloadGate[],
+    authors: readonly string[] | undefined,
+  ): Promise<Map<string, string | undefined>> {
+    const refs = gates.flatMap(gate => [
+      ...getCurrentApprovers(gate),
+      ...(gate.terms.mustInclude ?? []),
+    ]);
+    const users = await this.#options.members
+      .expandToUsers(refs)
+      .catch(() => undefined);
+    return new Map(
+      users &&
+        gates.map(gate => [
+          gate.nodeId,
+          describeNobodyLeft(gate, users, authors),
+        ]),
+    );
   }
 }
 

@@ -55,6 +55,17 @@ describe('viewerRights', () => {
     expect(getViewerPermissions(gate, viewer, at)).toEqual({ mayDecide: true }),
   );
 
+  it('tells an author that they chose the values, and not that it is their request', () => {
+    const author = { ...GRACE, authors: [GRACE.userEntityRef] };
+    expect(getViewerPermissions(aGate(), author, NOW)).toEqual({
+      mayDecide: false,
+      code: 'self-approval',
+      reason: expect.stringMatching(
+        /^You can't approve a run whose values you chose\./,
+      ),
+    });
+  });
+
   it.each<{
     why: string;
     code: string;

@@ -153,7 +153,7 @@ function findViewerDenial(
       code: 'self-approval',
       reason: isSameRef(gate.terms.requester ?? '', viewer.userEntityRef)
         ? "You can't approve your own request."
-        : "You can't approve your own request. You launched or scheduled the run's values before, created its batch or one that it was copied from, or started or retried the run in Argo.",
+        : "You can't approve a run whose values you chose. You launched or scheduled the run's values before, created its batch or one that it was copied from, or started or retried the run in Argo.",
     };
   }
   if (hasDecided(gate, viewer)) {

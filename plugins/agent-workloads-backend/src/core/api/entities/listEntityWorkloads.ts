@@ -5,6 +5,7 @@ import type {
 import type { CallContext } from '../callers/CallerResolver';
 import type { EntityServices } from './services';
 import { findPipelines } from '../inventory/findPipelines';
+import { listRevokedOutcomes } from '../views/findRevocation';
 import { listRowValues } from '../views/listRowValues';
 import { buildViewContext, VALUE_PERMISSIONS } from '../views/buildViewContext';
 import { toWorkloadSummary } from '../views/workloadViews';
@@ -39,9 +40,11 @@ export async function listEntityWorkloads(
   ]);
   const runs = found.slice(0, limit);
   if (runs.length > 0) context.audience.add(caller);
+  const rows = runs.map(({ snapshot }) => snapshot);
+  const revoked = await listRevokedOutcomes(context, rows);
   const values = await listRowValues(
     context,
-    runs.map(({ snapshot }) => snapshot),
+    rows,
     caller.values,
     runs.map(({ record }) => record),
   );
@@ -56,6 +59,7 @@ export async function listEntityWorkloads(
     items: runs.map(({ snapshot, cronRuns }, index) => ({
       ...toWorkloadSummary(snapshot, view),
       ...values[index],
+      ...revoked[index],
       cronRuns,
     })),
     hasMore: found.length > limit,

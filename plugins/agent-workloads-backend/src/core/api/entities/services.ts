@@ -1,16 +1,16 @@
+import type { RevocationServices } from '../views/services';
 import type { CoreServices } from '../../wiring/createCoreServices';
 
-export type EntityServices = Pick<
-  CoreServices,
-  | 'audience'
-  | 'callers'
-  | 'clock'
-  | 'clusters'
-  | 'getSecrets'
-  | 'history'
-  | 'liveSearchValues'
-  | 'liveWorkloads'
-  | 'namespacePermissions'
-  | 'settings'
-  | 'targets'
->;
+export type EntityServices = RevocationServices &
+  Pick<
+    CoreServices,
+    | 'audience'
+    | 'callers'
+    | 'clock'
+    | 'clusters'
+    | 'getSecrets'
+    | 'liveSearchValues'
+    | 'namespacePermissions'
+    | 'settings'
+    | 'targets'
+  >;

@@ -3,6 +3,7 @@ import {
   agentWorkloadReadPermission,
   type DecidedGate,
   type GateReport,
+  type ShownGateState,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   groupGateStatistics,
@@ -16,21 +17,23 @@ import {
   type GateEvaluationRow,
 } from '../../policy/GateEvaluationStore';
 import type { GateServices } from './services';
-import { hasLoopItem, maskLoopItems } from '../../domain/run/masking/loopItems';
+import { isUserOrGroup } from '../../domain/pipeline/connected/launchers';
+import { toStorable } from '../../storage/history/storable';
 import { redactName } from '../../domain/run/masking/redactText';
 import { isStartGate } from '../../domain/run/start/startGateId';
-import { ignoreNotFound } from '../../runtime/ignoreNotFound';
-import { createRunMask } from '../masking/createRunMask';
 import { getDisclosure } from '../masking/disclosure';
-import { getGateMasks } from '../read/getAttemptMask';
-import { maskAnswers } from '../masking/maskGate';
+import { includesRef } from '../permissions/refs';
 import type { AllowedWorkloads } from '../permissions/WorkloadPermissions';
 import { applyFilter } from '../../storage/history/filterSql';
 import type { CallContext, CallerWith } from '../callers/CallerResolver';
-import { loadAttempt } from '../read/loadAttempt';
 import { VALUE_PERMISSIONS } from '../views/buildViewContext';
 import { toGateResource } from './toGateResource';
-import { searchDecidedGates, withDecidedRuns } from './decidedRuns';
+import {
+  searchDecisions,
+  showDecision,
+  withDecidedRuns,
+  type ShownDecision,
+} from './decidedRuns';
 
 const DAY_MS = 86_400_000;
 /** Enough for a busy month. More would take long to add up. */
@@ -38,6 +41,15 @@ const MAX_REPORT_GATES = 10_000;
 /** The most rows that one request scans for gates that the caller may read. */
 const MAX_SCANNED_ROWS = 1_000;
 const PAGE_SIZE = 25;
+
+/** The values of the column `outcome` behind the states that it doesn't have. */
+const RECORDED_OUTCOMES: Partial<Record<ShownGateState, string>> = {
+  Changed: 'Approved',
+  NothingApproved: 'Approved',
+  NothingProposed: 'Approved',
+  Revoked: 'Approved',
+  SentBack: 'Rejected',
+};
 
 type Position = Pick<GateEvaluation, 'at' | 'workflowUid' | 'nodeId'>;
 
@@ -58,6 +70,8 @@ interface DecidedGatesQuery {
   cluster?: string;
   namespace?: string;
   pipeline?: string;
+  by?: string;
+  shown?: ShownGateState[];
   q?: string;
   withRuns?: boolean;
 }
@@ -65,8 +79,9 @@ interface DecidedGatesQuery {
 /** A page of the gates that ended, the newest first. */
 export async function listDecidedGates(
   context: CallContext<GateServices>,
-  { cursor, q, withRuns, cluster: clusterFilter, ...scope }: DecidedGatesQuery,
+  query: DecidedGatesQuery,
 ): Promise<{ items: DecidedGate[]; nextCursor?: string }> {
+  const { cursor, by, shown, q, withRuns } = query;
   const caller = await context.callers.resolve(
     context.credentials,
     VALUE_PERMISSIONS,
@@ -74,44 +89,46 @@ export async function listDecidedGates(
   context.audience.add(caller);
   const names = getClusterNames(context);
   const readable = selectReadable(context, caller.readable, {
-    ...scope,
-    cluster: clusterFilter,
+    cluster: query.cluster,
+    namespace: query.namespace,
   });
-  const items: DecidedGate[] = [];
+  const items: ShownDecision[] = [];
   const toPage = async (end?: Position) => ({
-    items: withRuns ? await withDecidedRuns(context, items, caller) : items,
+    items: withRuns
+      ? await withDecidedRuns(context, items, caller)
+      : items.map(({ gate }) => gate),
     ...(end && { nextCursor: encodeGateCursor(end) }),
   });
   let last = decodeGateCursor(cursor);
   for (let read = 0; read < MAX_SCANNED_ROWS; read += PAGE_SIZE) {
-    const rows = (await listRowsAfter(readable, last, scope)).map(row => {
-      const gate = parseGateEvaluation(row.record);
-      const cluster = names.get(row.cluster_uid);
-      return {
-        position: { ...gate, nodeId: row.node_id },
-        isConnected: isConnectedGate(context, cluster, gate),
-        item:
-          cluster === undefined
-            ? undefined
-            : toDecidedGate(context, { ...row, cluster }, gate, caller),
-      };
+    const rows = (await listRowsAfter(readable, last, query)).map(row => {
+      const record = parseGateEvaluation(row.record);
+      return { row, record, position: { ...record, nodeId: row.node_id } };
     });
-    const matches = q
-      ? await searchDecidedGates(
-          context,
-          rows.flatMap(({ item }) => item ?? []),
-          q,
-          caller,
-        )
-      : () => true;
-    for (const { position, item, isConnected } of rows) {
-      last = position;
-      if (item && matches(item))
-        items.push(
-          isConnected ? await maskDecidedGate(context, item, caller) : item,
-        );
-      if (items.length === PAGE_SIZE) return toPage(last);
-    }
+    const decisions = await Promise.all(
+      rows.flatMap(({ row, record, position }) => {
+        const cluster = names.get(row.cluster_uid);
+        const gate =
+          cluster &&
+          toDecidedGate(context, { ...row, cluster }, record, caller);
+        if (!gate || (by && !includesRef(gate.by, by))) return [];
+        const isConnected = isConnectedGate(context, cluster, record);
+        const stored = { gate, openedAt: record.openedAt, isConnected };
+        return showDecision(context, stored, caller).then(decision => ({
+          ...decision,
+          position,
+        }));
+      }),
+    );
+    const wanted = decisions.filter(
+      ({ gate }) => shown?.includes(gate.standing ?? gate.outcome) ?? true,
+    );
+    const found = q
+      ? await searchDecisions(context, wanted, q, caller)
+      : wanted;
+    for (const decision of found)
+      if (items.push(decision) === PAGE_SIZE) return toPage(decision.position);
+    last = rows.at(-1)?.position;
     if (rows.length < PAGE_SIZE) return toPage();
   }
   // The id of a gate contains the name of its workload, which the caller may not read.
@@ -168,35 +185,6 @@ function isConnectedGate(
   return Boolean(found?.kind === 'connected' || found?.pattern);
 }
 
-async function maskDecidedGate(
-  context: CallContext<GateServices>,
-  gate: DecidedGate,
-  { readable }: CallerWith<'readable'>,
-): Promise<DecidedGate> {
-  const {
-    cluster,
-    namespace,
-    name,
-    uid,
-    attempt,
-    gateName = '',
-    answers,
-  } = gate;
-  if (!answers && !hasLoopItem(gateName)) return gate;
-  const ref = { cluster, namespace, name, uid, attempt };
-  const run = await loadAttempt(context, ref, readable).catch(ignoreNotFound);
-  // A decision can outlive its run.
-  const byName = createRunMask(context.configSecrets);
-  const { mask, answerMask } = run
-    ? (await getGateMasks(context, run))(gate.nodeId)
-    : { mask: byName, answerMask: byName };
-  return {
-    ...gate,
-    gateName: maskLoopItems(gateName, mask),
-    ...(answers && { answers: maskAnswers(answers, answerMask) }),
-  };
-}
-
 /** How the gates of the last days ended, among the runs and environments that the caller may see. */
 export async function getGateReport(
   context: CallContext<GateServices>,
@@ -239,11 +227,21 @@ export async function getGateReport(
 async function listRowsAfter(
   readable: Knex.QueryBuilder,
   last: Position | undefined,
-  scope: { namespace?: string; pipeline?: string },
+  { by, shown, ...scope }: DecidedGatesQuery,
 ): Promise<GateEvaluationRow[]> {
   const rows = readable.clone().orderBy(NEWEST_FIRST).limit(PAGE_SIZE);
   for (const column of ['namespace', 'pipeline'] as const)
     if (scope[column] !== undefined) rows.where(column, scope[column]);
+  // These two only narrow the scan. The readers include the deciders, except in rows that an earlier replica wrote.
+  if (shown)
+    rows.whereIn(
+      'outcome',
+      shown.map(state => RECORDED_OUTCOMES[state] ?? state),
+    );
+  if (by && isUserOrGroup(by))
+    rows.whereRaw('(readers is null or readers like ?)', [
+      `% ${toStorable(by.toLowerCase())} %`,
+    ]);
   if (last)
     rows.whereRaw(AFTER_CURSOR_SQL, [last.at, last.workflowUid, last.nodeId]);
   return rows;

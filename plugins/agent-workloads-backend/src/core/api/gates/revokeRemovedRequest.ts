@@ -10,7 +10,7 @@ import type { ReadContext } from '../artifacts/readArtifacts';
 import type { WorkloadRef } from '../permissions/resource';
 import { revokeApprovals } from '../control/deleteWorkload';
 import { loadAttempt } from '../read/loadAttempt';
-import { wasCarriedOut } from './findRevocation';
+import { wasCarriedOut } from '../views/findRevocation';
 import type { GateServices } from './services';
 
 type RequestRef = WorkloadRef & { uid: string };

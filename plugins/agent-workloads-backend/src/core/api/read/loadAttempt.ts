@@ -13,7 +13,11 @@ import {
 } from '../permissions/WorkloadPermissions';
 import type { AttemptSnapshot } from './AttemptReader';
 import type { LiveWorkload } from './LiveWorkloads';
-import { toArchivedResource } from './WorkloadSnapshot';
+import {
+  toArchivedResource,
+  toAttemptKey,
+  type WorkloadSnapshot,
+} from './WorkloadSnapshot';
 import type { CallContext } from '../callers/CallerResolver';
 import type { ReadServices } from './services';
 import { limitToConnection } from './limitToConnection';
@@ -45,6 +49,22 @@ export async function loadAttempt(
     snapshot,
     store && getConnection(store, ref.namespace),
   );
+}
+
+/** The attempt behind a row that the caller may read. Undefined if it is gone. */
+export async function readAttempt(
+  {
+    attempts,
+    history,
+    liveWorkloads,
+  }: Pick<ReadServices, 'attempts' | 'history' | 'liveWorkloads'>,
+  row: WorkloadSnapshot,
+): Promise<AttemptSnapshot | undefined> {
+  const live =
+    !row.archived && liveWorkloads.find({ ...row.resource, uid: row.uid });
+  if (live) return attempts.getLive(live, row.attempt);
+  const record = await history.get(toAttemptKey(row));
+  return record && attempts.fromRecord(record);
 }
 
 /** A large record takes long to read, so this reuses the one that named the workload. */

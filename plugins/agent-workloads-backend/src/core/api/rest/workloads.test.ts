@@ -106,6 +106,9 @@ describe('GET /workloads/{cluster}/{namespace}/{name}', () => {
     expect(body.gateHistory[0].approverProblems).toEqual([
       'group:default/gone is not in the catalog',
     ]);
+    expect(body.gateHistory[0].nobodyLeft).toContain(
+      'Add another person to group:default/gone',
+    );
     await get('/workloads');
     const refs = asked.mock.calls.flatMap(([{ entityRefs }]) => entityRefs);
     expect(refs.filter(ref => ref === 'group:default/gone')).toHaveLength(1);

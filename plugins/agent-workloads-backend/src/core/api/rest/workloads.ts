@@ -15,7 +15,6 @@ import {
   getValidatedQuery,
   parseWorkloadParams,
 } from './requestParams';
-import { withRevocation } from '../gates/findRevocation';
 import { withCanRevoke } from '../gates/revokeRemovedRequest';
 import { withPolicyHold } from '../gates/withPolicyHold';
 import { listPipelineActivity } from '../inventory/listPipelineActivity';
@@ -87,7 +86,7 @@ export function addWorkloadRoutes(
         context,
         await getWorkload(context, ref),
       );
-      return withPolicyHold(context, await withRevocation(context, workload));
+      return withPolicyHold(context, workload);
     }),
   );
 

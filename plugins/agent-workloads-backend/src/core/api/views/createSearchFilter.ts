@@ -19,7 +19,7 @@ export function createSearchFilter(text: string, context: ViewContext): Filter {
   return snapshot => terms.every(matches => matches(snapshot));
 }
 
-function createTermFilter(
+export function createTermFilter(
   { text, pair, workflowNames, attempts }: SearchTerm,
   { caller, getSearchValues }: ViewContext,
 ): Filter {

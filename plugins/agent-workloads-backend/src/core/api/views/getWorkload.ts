@@ -1,6 +1,7 @@
 import {
   agentWorkloadEmergencyStopPermission,
   LABELS,
+  type AttemptSummary,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { computeStanding } from '../../domain/workload/standing';
@@ -20,9 +21,14 @@ import {
   buildRunControls,
   findEmergencyStopScope,
 } from '../control/buildRunControls';
-import type { WorkloadSnapshot } from '../read/WorkloadSnapshot';
+import { toAttemptKey, type WorkloadSnapshot } from '../read/WorkloadSnapshot';
 import { withMaskedGates } from './withMaskedGates';
-import { toWorkloadDetail } from './workloadViews';
+import {
+  findStoredRevocation,
+  listRevokedOutcomes,
+  withRevocation,
+} from './findRevocation';
+import { findVerifiedOutcome, toWorkloadDetail } from './workloadViews';
 import type { ViewServices } from './services';
 import { showParameterChanges, withMaskedSpec } from './showParameters';
 import {
@@ -31,6 +37,9 @@ import {
   attemptNotFoundError,
 } from '../read/loadAttempt';
 import { VALUE_PERMISSIONS, buildViewContext } from './buildViewContext';
+
+/** Each needs its whole record. */
+const MAX_ATTEMPTS_WITH_OUTCOME = 25;
 
 /** Returns the current attempt unless `attempt` is set. */
 export async function getWorkload(
@@ -92,7 +101,14 @@ export async function getWorkload(
         }
       : newest;
   const detail = await withApproverProblems(context, snapshot, {
-    ...toWorkloadDetail(snapshot, attempts, buildViewContext(context, caller)),
+    ...withRevocation(
+      toWorkloadDetail(
+        snapshot,
+        await withGateOutcomes(context, snapshot, attempts),
+        buildViewContext(context, caller),
+      ),
+      await findStoredRevocation(context, snapshot),
+    ),
     ...(usage && { usage }),
     ...(usualDurationSeconds !== undefined && { usualDurationSeconds }),
     ...(found.kind === 'live' && {
@@ -130,10 +146,9 @@ async function getEarlierAttempt(
   if (!record) throw attemptNotFoundError(resource.name, attempt);
   const usage = await services.usage.get(uid, attempt);
   const snapshot = liveWorkloads.getArchivedSnapshot(record);
-  const detail = toWorkloadDetail(
-    snapshot,
-    [],
-    buildViewContext(services, caller),
+  const detail = withRevocation(
+    toWorkloadDetail(snapshot, [], buildViewContext(services, caller)),
+    await findStoredRevocation(services, snapshot),
   );
   return describeOutsideRun(services, snapshot, {
     ...withMaskedSpec(services, detail, { snapshot, caller }),
@@ -141,20 +156,52 @@ async function getEarlierAttempt(
   });
 }
 
+/** Only runs with a proposal can have such an outcome. */
+async function withGateOutcomes(
+  services: ViewServices,
+  newest: WorkloadSnapshot,
+  attempts: AttemptSummary[],
+): Promise<AttemptSummary[]> {
+  if (newest.kind.usesConnection) return attempts;
+  const read = async (attempt: number) => {
+    if (attempt === newest.attempt) return newest;
+    const key = { ...toAttemptKey(newest), attempt };
+    const record = await services.history.get(key);
+    return record && services.liveWorkloads.getArchivedSnapshot(record);
+  };
+  return Promise.all(
+    attempts.map(async (summary, index) => {
+      const row =
+        index < MAX_ATTEMPTS_WITH_OUTCOME && (await read(summary.attempt));
+      if (!row) return summary;
+      const gateOutcome = findVerifiedOutcome(row);
+      const [revoked] = await listRevokedOutcomes(services, [row]);
+      return { ...summary, ...(gateOutcome && { gateOutcome }), ...revoked };
+    }),
+  );
+}
+
 /** Adds problems with approvers to the gates that wait for people. */
 async function withApproverProblems(
   services: ViewServices,
-  { authors, resource }: WorkloadSnapshot,
+  snapshot: WorkloadSnapshot,
   detail: WorkloadDetail,
 ): Promise<WorkloadDetail> {
+  const { authors, resource } = snapshot;
   const waiting = detail.gateHistory.filter(
     ({ state, terms }) => state === 'Waiting' && terms.mode !== 'Policy',
   );
   const { unknownRequester = services.settings.unknownRequester } =
     findKnownConnection(services.clusters, resource) ?? {};
-  const checks = await services.approverValidator.check(
-    waiting.map(({ terms }) => ({ ...terms, authors, unknownRequester })),
-  );
+  const [checks, deadEnds] = await Promise.all([
+    services.approverValidator.check(
+      waiting.map(({ terms }) => ({ ...terms, authors, unknownRequester })),
+    ),
+    services.approverValidator.describeNobodyLeft(
+      snapshot.openGates.flatMap(({ trusted }) => trusted ?? []),
+      authors,
+    ),
+  ]);
   return {
     ...detail,
     gateHistory: detail.gateHistory.map(gate => {
@@ -162,7 +209,12 @@ async function withApproverProblems(
         ...(gate.approverProblems ?? []),
         ...(checks[waiting.indexOf(gate)]?.problems ?? []),
       ];
-      return approverProblems.length > 0 ? { ...gate, approverProblems } : gate;
+      const nobodyLeft = deadEnds.get(gate.nodeId);
+      return {
+        ...gate,
+        ...(approverProblems.length > 0 && { approverProblems }),
+        ...(nobodyLeft && { nobodyLeft }),
+      };
     }),
   };
 }

@@ -17,9 +17,9 @@ import { createRunMask } from '../masking/createRunMask';
 import type { AllowedWorkloads } from '../permissions/WorkloadPermissions';
 import type { WorkloadSnapshot } from '../read/WorkloadSnapshot';
 
-const MAX_VALUES = 64;
+export const MAX_VALUES = 64;
 /** A longer one is a document, which no row can show. */
-const MAX_VALUE_LENGTH = 1000;
+export const MAX_VALUE_LENGTH = 1000;
 
 type Services = Pick<ViewServices, 'clusters' | 'getSecrets' | 'history'>;
 type RowValues = Pick<WorkloadSummary, 'parameters' | 'ruleParameters'>;

@@ -9,6 +9,8 @@ import {
   findEarlierMatches,
   showEarlierMatches,
 } from './earlierMatches';
+import { listRevokedOutcomes } from './findRevocation';
+import { findWaitingMatches } from './searchGates';
 import { listRowValues } from './listRowValues';
 import { oneDayBefore, queryLiveWorkloads } from './queryLiveWorkloads';
 import type { LiveWorkloads } from '../read/LiveWorkloads';
@@ -37,13 +39,15 @@ export async function listWorkloads(
     records?: AttemptRecord[],
   ) => {
     const permitted = query.withParameters ? caller.values : undefined;
-    const [values, matched] = await Promise.all([
+    const [values, matched, revoked] = await Promise.all([
       permitted ? listRowValues(context, rows, permitted, records) : [],
       showEarlierMatches(context, rows, matches, permitted),
+      listRevokedOutcomes(context, rows),
     ]);
     return rows.map((snapshot, index) => ({
       ...toWorkloadSummary(snapshot, view),
       ...values[index],
+      ...revoked[index],
       ...(matched[index] && { matchedAttempt: matched[index] }),
     }));
   };
@@ -56,10 +60,14 @@ export async function listWorkloads(
     const earlierMatches = await findMatches(
       query.q ? listReadableReruns(liveWorkloads, view) : [],
     );
+    const gateMatches =
+      query.q && query.waitingForMe !== undefined
+        ? await findWaitingMatches(context, query.q, view)
+        : undefined;
     const { cronRuns, ...page } = queryLiveWorkloads(
       liveWorkloads.list,
       query,
-      { ...view, earlierMatches },
+      { ...view, earlierMatches, gateMatches },
     );
     const items = (await toItems(page.items, earlierMatches)).map(item =>
       cronRuns?.has(item.uid)

@@ -228,7 +228,9 @@ function buildRowFilters(query: LiveQuery, context: ViewContext): Filter[] {
     finishedSince && (snapshot => hasEndedSince(snapshot, finishedSince)),
     q &&
       (snapshot =>
-        context.earlierMatches?.has(snapshot.uid) || matchesSearch(snapshot)),
+        context.earlierMatches?.has(snapshot.uid) ||
+        context.gateMatches?.has(snapshot.uid) ||
+        matchesSearch(snapshot)),
   ];
   return filters.flatMap(filter => filter || []);
 }

@@ -1,7 +1,18 @@
 import type { ReadServices } from '../read/services';
 import type { CoreServices } from '../../wiring/createCoreServices';
 
+export type RevocationServices = Pick<
+  CoreServices,
+  | 'attempts'
+  | 'execution'
+  | 'getArtifactStore'
+  | 'history'
+  | 'liveWorkloads'
+  | 'revocations'
+>;
+
 export type ViewServices = ReadServices &
+  RevocationServices &
   Pick<
     CoreServices,
     | 'approverValidator'
@@ -9,6 +20,7 @@ export type ViewServices = ReadServices &
     | 'callers'
     | 'clock'
     | 'liveSearchValues'
+    | 'members'
     | 'repairs'
     | 'replacementSources'
     | 'settings'

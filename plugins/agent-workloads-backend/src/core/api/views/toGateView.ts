@@ -25,7 +25,7 @@ import {
 } from '../../domain/gate/evaluateGate';
 import { describeErrorBlock } from '../../domain/rules/policyErrors';
 import {
-  getSuppliedAnswers,
+  toShownResolution,
   type RecordedResolution,
 } from '../../domain/gate/resolution';
 import { getQuorum, listQuorumApprovers } from '../../domain/gate/requirements';
@@ -37,6 +37,7 @@ import {
   listOutdatedApprovals,
 } from '../../domain/gate/seenVerdicts';
 import { isSuperseded, pickRevisedFields } from '../../domain/gate/revision';
+import { getShownGateState } from '../../domain/gate/shownState';
 import { isStartGate } from '../../domain/run/start/startGateId';
 
 /** The inputs of a gate's view, besides the gate. */
@@ -86,8 +87,10 @@ export function toGateView(
       ? listOutdatedApprovals(trusted, approvals)
       : [];
   const inDoubt = approvals.find(approval => approval.doubt);
+  const standing = trusted && getShownGateState(trusted);
   return {
     ...publicFields,
+    ...(standing && standing !== gate.state && { standing }),
     ...(inDoubt &&
       gate.state === 'Waiting' && {
         approverProblems: [
@@ -119,9 +122,7 @@ export function toGateView(
     ...(trusted?.resolution && {
       outcome: {
         ...toOutcomeView(trusted.resolution),
-        ...(getSuppliedAnswers(trusted, trusted.resolution) && {
-          state: 'Answered',
-        }),
+        state: toShownResolution(trusted, trusted.resolution).state,
       },
     }),
     decisions: decisions.map(decision => toDecisionView(decision, gate)),

@@ -9,6 +9,7 @@ import {
 import { getCurrentDeadline } from '../../domain/gate/deadlines';
 import { isDoneBefore } from '../../domain/gate/doneBefore';
 import { listPendingApprovers } from '../../domain/gate/evaluateGate';
+import { findGateOutcome } from '../../domain/gate/shownState';
 import { listSecretValues } from '../../domain/run/masking/listSecretValues';
 import { hasLoopItem } from '../../domain/run/masking/loopItems';
 import { plain } from '../../domain/run/masking/RunMessage';
@@ -56,6 +57,8 @@ export interface ViewContext {
   getSearchValues?(snapshot: WorkloadSnapshot): SearchValues;
   /** The UIDs of the live workloads that the search finds by an earlier attempt. */
   earlierMatches?: Pick<ReadonlySet<string>, 'has'>;
+  /** The UIDs of those that it finds by a waiting gate. */
+  gateMatches?: ReadonlySet<string>;
 }
 
 /** A workload as a row of a list. */
@@ -106,6 +109,7 @@ export function toWorkloadSummary(
       }),
     }),
     ...computeStanding(status),
+    gateOutcome: findVerifiedOutcome(snapshot),
     wait: showRunWait(snapshot, { ...context, disclosure }),
     argoPhase: status.argoPhase,
     message: writeProblem
@@ -126,6 +130,15 @@ export function toWorkloadSummary(
     ),
     archived: snapshot.archived,
   });
+}
+
+/** Few runs have such an outcome, so lists verify only the seals of those. */
+export function findVerifiedOutcome(
+  snapshot: WorkloadSnapshot,
+): WorkloadSummary['gateOutcome'] {
+  if (!findGateOutcome(snapshot, snapshot.status.gates ?? [])) return undefined;
+  const gates = snapshot.gates().flatMap(({ trusted }) => trusted ?? []);
+  return findGateOutcome(snapshot, gates);
 }
 
 /** Lists can't afford a run's graph, so this takes the secrets from the cached Workflow. */

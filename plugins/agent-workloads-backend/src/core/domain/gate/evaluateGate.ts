@@ -300,7 +300,7 @@ export function hasQuorum(
 }
 
 /** Required groups that have not approved yet. */
-function listMissingGroups(
+export function listMissingGroups(
   { mustInclude = [] }: GateTerms,
   approvals: readonly GateDecision[],
 ): string[] {

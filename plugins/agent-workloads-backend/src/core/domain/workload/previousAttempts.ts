@@ -5,6 +5,7 @@ import type {
   PreviousAttempt,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getEffectiveVotes } from '../gate/evaluateGate';
+import { getShownGateState } from '../gate/shownState';
 import type { WorkloadSeals } from './seals/WorkloadSeals';
 import { computeStanding } from './standing';
 
@@ -55,17 +56,17 @@ export function summarizePreviousAttempts(
     })),
   );
   const summaries = selected.map((each): PreviousAttempt => {
-    const [veto] = (each.status.gates ?? [])
+    const rejected = (each.status.gates ?? [])
       .filter(gate => gate.state === 'Rejected')
-      .flatMap(gate => seals.getTrustedGate(gate) ?? [])
-      .flatMap(gate => getEffectiveVotes(gate).veto ?? []);
+      .flatMap(gate => seals.getTrustedGate(gate) ?? []);
+    const [veto] = rejected.flatMap(gate => getEffectiveVotes(gate).veto ?? []);
     return {
       attempt: each.attempt,
       state: getResult(each),
       finishedAt: each.finishedAt,
       rejectedBy: veto?.by,
       // The page shows the feedback of Send back already.
-      ...(veto?.decision === 'sendBack'
+      ...(rejected.some(gate => getShownGateState(gate) === 'SentBack')
         ? { wasSentBack: true }
         : { comment: veto?.comment }),
     };
