@@ -108,6 +108,9 @@ export const ApprovalRow = (props: {
     listFailedChecks(actions ?? []).length > 0 && (
       <span className={classes.danger}>{t('gate.checkFailed')}</span>
     ),
+    dossier?.gate.nobodyLeft && (
+      <span className={classes.danger}>{t('gate.nobodyLeft')}</span>
+    ),
     destructive > 0 && (
       <span className={classes.danger}>
         {t('approvals.destructive', { number: String(destructive) })}

@@ -23,7 +23,13 @@ export const ApprovalsPage = () => {
         <Tabs
           value={view}
           onChange={(_, chosen: View) =>
-            setFilters(updateFilters(filters, { view: chosen }))
+            setFilters(
+              updateFilters(filters, {
+                view: chosen,
+                by: undefined,
+                outcome: undefined,
+              }),
+            )
           }
           indicatorColor="primary"
           variant={isNarrow ? 'fullWidth' : 'standard'}

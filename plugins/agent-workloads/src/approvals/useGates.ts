@@ -1,6 +1,7 @@
 import type {
   DecidedGate,
   NodeView,
+  ShownGateState,
   WorkloadSummary,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { SuspendDetails } from '../gate/context/plainGate';
@@ -13,12 +14,18 @@ import {
 } from '../shared/hooks/useServerQuery';
 import type { ChosenGate } from './approvable';
 
+/** Whoever lists approvals must not miss those with changes. */
+const toShownStates = (outcome: ShownGateState): ShownGateState[] =>
+  outcome === 'Approved' ? [outcome, 'Changed'] : [outcome];
+
 /** A page of the gates that ended. */
 export function useDecidedGates({
   cursor,
   cluster,
   namespace,
   pipeline,
+  by,
+  outcome,
   text,
 }: ListFilters) {
   const query = {
@@ -26,6 +33,8 @@ export function useDecidedGates({
     cluster,
     namespace,
     pipeline,
+    by,
+    shown: outcome && toShownStates(outcome),
     q: text || undefined,
     withRuns: true,
   };

@@ -40,6 +40,8 @@ export const GateBanner = (props: {
   const view = workload.gateHistory.find(
     ({ nodeId }) => nodeId === gate.nodeId,
   );
+  const waiting = gate.waitingForMe ? 'waitingForYou' : 'waiting';
+  const problem = view?.problem ?? view?.nobodyLeft;
   return (
     <ButtonRow gap={12} className={classes.banner} role="status">
       <span className={classes.icon}>
@@ -53,11 +55,7 @@ export const GateBanner = (props: {
             })}
           />
         ) : (
-          t(
-            gate.waitingForMe
-              ? 'workload.banner.waitingForYou'
-              : 'workload.banner.waiting',
-          )
+          t(view?.nobodyLeft ? 'gate.nobodyLeft' : `workload.banner.${waiting}`)
         )}
       </span>
       {workload.gateHistory.length > 1 && (
@@ -83,9 +81,9 @@ export const GateBanner = (props: {
           {t('workload.banner.open')}
         </ButtonLink>
       </ButtonRow>
-      {view?.problem && (
+      {problem && (
         <div style={{ flexBasis: '100%', overflowWrap: 'anywhere' }}>
-          <QuotingText text={view.problem} />
+          <QuotingText text={problem} />
         </div>
       )}
     </ButtonRow>

@@ -508,7 +508,6 @@ describe('GateTab', () => {
   });
 
   it.each([
-    ['self-approval', 'You can’t approve your own request.'],
     ['not-approver', 'You are not an approver of this gate.'],
     ['policy-only', 'Only the policy decides at this gate.'],
     ['expired', 'The deadline has passed.'],

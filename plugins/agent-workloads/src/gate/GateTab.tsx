@@ -63,7 +63,7 @@ function GateSwitch(props: {
       {props.gates.map(gate => (
         <MenuItem key={gate.nodeId} value={gate.nodeId}>
           {gate.beforeStart ? t('gate.start.title') : (gate.title ?? gate.name)}{' '}
-          · {t(`common.gateState.${gate.state}`)}
+          · {t(`common.gateState.${gate.standing ?? gate.state}`)}
         </MenuItem>
       ))}
     </TextField>

@@ -7,6 +7,12 @@ import { useText } from '../shared/hooks/useText';
 import { FIGURES, useFigures } from './useFigures';
 import { WaitLink } from './WaitLink';
 
+/** The API's `changed` includes two outcomes that have columns of their own. */
+function separateChanges<Row extends InsightFigures>(row: Row): Row {
+  const { changed, sentBack = 0, nothingApproved = 0 } = row;
+  return { ...row, changed: changed - sentBack - nothingApproved };
+}
+
 /** The figures of the busiest pipelines or teams, without columns that would have only zeros. */
 export function FigureTable<Row extends InsightFigures>(props: {
   kind: 'pipeline' | 'team';
@@ -17,7 +23,7 @@ export function FigureTable<Row extends InsightFigures>(props: {
   const t = useText();
   const { format } = useFigures();
   const [limit, setLimit] = useState(10);
-  const rows = props.rows.slice(0, limit);
+  const rows = props.rows.slice(0, limit).map(separateChanges);
   const title = t(`insights.by.${props.kind}`);
   const counts = { shown: String(rows.length), total: String(props.total) };
   const figures = FIGURES.filter(

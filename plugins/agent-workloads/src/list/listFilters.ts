@@ -1,6 +1,7 @@
 import {
   type ListWorkloadsQuery,
   SHOWN_STATES,
+  type ShownGateState,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 
 /** Filters with a list of values from the server. */
@@ -42,10 +43,27 @@ type ListState = (typeof STATES)[number];
 export const VIEWS = ['mine', 'others', 'decided'] as const;
 export type View = (typeof VIEWS)[number];
 
+/** How a gate in Decided can have ended. */
+export const OUTCOMES = [
+  'Approved',
+  'Changed',
+  'NothingApproved',
+  'NothingProposed',
+  'Revoked',
+  'Answered',
+  'SentBack',
+  'Rejected',
+  'TimedOut',
+  'Bypassed',
+] as const satisfies readonly ShownGateState[];
+
 /** Filters of the list, as in its URL. */
 export type ListFilters = { [P in Facet]?: string } & {
   /** Only the approvals page has it. */
   view?: View;
+  /** Only Decided has these two. */
+  by?: string;
+  outcome?: (typeof OUTCOMES)[number];
   text: string;
   /** The state as the UI displays it. */
   state?: ListState;
@@ -104,6 +122,8 @@ export function parseFilters(params: URLSearchParams): ListFilters {
     ...(params.get('startedByMe') === 'true' && { startedByMe: true }),
     ...readParam('cursor', () => true),
     ...readParam('view', value => VIEWS.some(view => view === value)),
+    ...readParam('by', () => true),
+    ...readParam('outcome', value => OUTCOMES.some(each => each === value)),
     ...readParam('state', value => STATES.some(each => each === value)),
     text: params.get('q') ?? '',
     mine: params.get('mine') === 'true',
@@ -127,7 +147,8 @@ export function toListQuery(
   filters: ListFilters,
   now: number,
 ): ListWorkloadsQuery {
-  const { text, state, since, until, ended, view, ...rest } = filters;
+  const { text, state, since, until, ended, view, by, outcome, ...rest } =
+    filters;
   const { mine, waitingForMe, archived, ...unchanged } = rest;
   return {
     ...unchanged,
@@ -248,8 +269,15 @@ export function countFilters(filters: ListFilters): number {
 
 /** Whether a filter or a search text is active. */
 export function hasActiveFilters(filters: ListFilters): boolean {
-  const { text, startedByMe, cronWorkflow } = filters;
-  return [text, startedByMe, cronWorkflow, countFilters(filters)].some(Boolean);
+  const { text, startedByMe, cronWorkflow, by, outcome } = filters;
+  return [
+    text,
+    startedByMe,
+    cronWorkflow,
+    by,
+    outcome,
+    countFilters(filters),
+  ].some(Boolean);
 }
 
 /** The order after a click on a column. A second click reverses it. */

@@ -49,7 +49,12 @@ export const commonMessages = {
   gateState: {
     Waiting: 'Waiting',
     Approved: 'Approved',
+    Changed: 'Approved with changes',
+    NothingApproved: 'No action approved',
+    NothingProposed: 'Nothing proposed',
+    Revoked: 'Revoked',
     Answered: 'Answered',
+    SentBack: 'Sent back',
     Rejected: 'Rejected',
     TimedOut: 'Expired',
     Bypassed: 'Bypassed',

@@ -10,6 +10,7 @@ import { Notice } from '../../shared/components/Notice';
 import { RefText } from '../../shared/components/RefText';
 import { Section } from '../../shared/components/Section';
 import { type Text, useText } from '../../shared/hooks/useText';
+import { useUserEntityRef } from '../../shared/hooks/usePeople';
 import { isInherited } from '../gates';
 import { SignedRecordButton } from '../outcome/SignedRecordButton';
 import { gateMessages } from '../texts';
@@ -64,6 +65,7 @@ export const DecisionCard = (props: {
   const { name, decide, saved, mayDecide } = decision;
   const t = useText();
   const classes = useStyles();
+  const me = useUserEntityRef();
   const isStopped = useActiveStops(workload).length > 0;
   const isOpen = gate.state === 'Waiting';
   const { given, missing } = gate;
@@ -153,6 +155,11 @@ export const DecisionCard = (props: {
             answers={getSuppliedAnswers(gate, saved)}
           />
         )}
+        {gate.nobodyLeft && (
+          <Notice severity="warning" title={t('gate.nobodyLeft')}>
+            <RefText text={gate.nobodyLeft} />
+          </Notice>
+        )}
         {isOpen && !deniedSelection && isStuck && (
           <Notice severity="warning" title={t('gate.last.stuck')}>
             {waitingFor}
@@ -161,11 +168,12 @@ export const DecisionCard = (props: {
         {isOpen &&
           !deniedSelection &&
           !isStuck &&
+          !gate.nobodyLeft &&
           !isOnlyOneNeeded &&
           missing.length > 0 && <div role="status">{waitingFor}</div>}
         {/* The run's notice names a problem with the cluster. */}
         {isOpen && !mayDecide && !saved && !workload.writeProblem && (
-          <Muted as="div">{formatRefusal(t, gate.viewer)}</Muted>
+          <Muted as="div">{formatRefusal(t, gate, me)}</Muted>
         )}
         {isOpen && gate.escalatedAt && <div>{t('gate.escalated')}</div>}
         {props.offer}
@@ -189,7 +197,14 @@ export const DecisionCard = (props: {
   );
 };
 
-function formatRefusal(t: Text, { code, reason }: GateView['viewer']) {
+function formatRefusal(t: Text, { viewer, terms }: GateView, me?: string) {
+  const { code, reason } = viewer;
+  if (code === 'self-approval' && !me) return reason;
+  if (
+    code === 'self-approval' &&
+    me?.toLowerCase() !== terms.requester?.toLowerCase()
+  )
+    return t('gate.why.author');
   // A newer backend can send a code that has no text here.
   return code !== undefined && Object.hasOwn(gateMessages.why, code)
     ? t(`gate.why.${code}`)

@@ -14,11 +14,13 @@ export const isWaitingForOthers = ({
   state,
   terms,
   missing,
+  nobodyLeft,
   viewer,
 }: GateView): boolean =>
   state === 'Waiting' &&
   terms.mode !== 'Policy' &&
   missing.length > 0 &&
+  !nobodyLeft &&
   !viewer.mayDecide;
 
 /** Lets the requester remind those who can decide. Nothing for other people. */

@@ -13,8 +13,8 @@ export function listApprovers(
 ): JSX.Element[] {
   return gates
     .flatMap(gate => {
-      const { outcome, state } = gate;
-      // A gate that Argo bypassed can still have its outcome.
+      const { outcome, standing = gate.state } = gate;
+      const state = standing === 'Changed' ? 'Approved' : standing;
       if (!outcome || (state !== 'Approved' && state !== 'Answered')) return [];
       const people = outcome.by.filter(by => by !== 'policy');
       const text =
