@@ -4,7 +4,6 @@ import type {
   InsightFigures,
   Insights,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { listSlowingRuns } from '../../dev/jobs';
 import { expectNoA11yProblems, renderPages } from '../__testUtils__';
 
 const figures = (changes: Partial<InsightFigures> = {}): InsightFigures => ({
@@ -156,19 +155,3 @@ describe('InsightsPage', () => {
     expect(screen.queryByText(/No activity/)).not.toBeInTheDocument();
   });
 });
-
-it.each([0, 1])(
-  'says which runs it leaves out only if there are some: %i',
-  async count => {
-    await renderPages('/insights', {
-      workloads: listSlowingRuns('export', count),
-      answers: new Map([['/insights', EMPTY]]),
-    });
-    await screen.findByText('No activity in these 7 days');
-    await waitFor(() =>
-      expect(screen.queryAllByText(/only if they reached a gate/)).toHaveLength(
-        count,
-      ),
-    );
-  },
-);

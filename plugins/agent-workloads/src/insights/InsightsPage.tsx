@@ -14,7 +14,7 @@ import { useSearchParam } from '../shared/hooks/useSearchParam';
 import { useText } from '../shared/hooks/useText';
 import { FigureTable } from './FigureTable';
 import { useFigures } from './useFigures';
-import { useHasUncountedRuns, useInsights } from './useInsights';
+import { useInsights } from './useInsights';
 import { WeekSummary } from './WeekSummary';
 
 /** What agents did in a week, what it cost, and how people decided. */
@@ -26,7 +26,6 @@ export const InsightsPage = () => {
   const show = (weeks: number) => setParam(weeks ? String(weeks) : undefined);
   const query = useInsights(weeksAgo);
   const { data } = query;
-  const hasUncountedRuns = useHasUncountedRuns();
   return (
     <>
       <Box display="flex" alignItems="center" flexWrap="wrap" mb={1}>
@@ -52,7 +51,6 @@ export const InsightsPage = () => {
         >
           {data && `${formatDay(data.from)} – ${formatDay(data.to)}`}
         </Typography>
-        {hasUncountedRuns && <Muted>{t('insights.uncounted')}</Muted>}
       </Box>
       <Await query={query} errorTitle={t('insights.failed')} skeleton={320}>
         {insights => <Week {...insights} />}

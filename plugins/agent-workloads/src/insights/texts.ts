@@ -7,8 +7,6 @@ export const insightMessages = {
     'Days in {{timeZone}}. Counts the runs that you can view, except those that you see only as an approver.',
   empty: 'No activity in these 7 days',
   emptyText: 'Runs, their cost and decisions appear here.',
-  uncounted:
-    'Runs of CronWorkflows, and others that started outside Backstage, count only if they reached a gate.',
   pruned:
     'Data before {{day}} is no longer kept, because of the history retention setting.',
   catchingUp:

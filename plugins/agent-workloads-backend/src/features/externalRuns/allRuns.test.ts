@@ -150,9 +150,16 @@ it('imports the newest finished runs silently, and leaves out the excluded ones'
   ]);
   expect(listTitles()).toEqual([]);
   expect(api.store.externalWorkflows.list()).toEqual(before);
-  expect(await api.services.db('attempts').where({ summed: false })).toEqual(
-    [],
-  );
+});
+
+it('counts runs without a gate in Insights, as the list of runs does', async () => {
+  const { run, start, settle } = await setUp();
+  await start();
+  await run('good');
+  await run('bad', 'Failed');
+  await settle();
+  expect((await get('/workloads')).counts.failures24h).toBe(1);
+  expect((await get('/insights')).total).toMatchObject({ runs: 2, failed: 1 });
 });
 
 it('dates a run that was in progress by its start in Argo', async () => {

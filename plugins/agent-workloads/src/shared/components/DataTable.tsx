@@ -22,8 +22,6 @@ export type Column<Row> = {
 
 const useStyles = makeStyles(theme => ({
   table: {
-    tableLayout: 'fixed',
-
     '& td, & th': {
       padding: theme.spacing(1),
       lineHeight: 1.45,
@@ -34,6 +32,7 @@ const useStyles = makeStyles(theme => ({
       '&:last-child': { paddingRight: theme.spacing(2) },
     },
     '& th': {
+      overflowWrap: 'break-word',
       fontSize: '0.75rem',
       fontWeight: 600,
       color: theme.palette.text.secondary,
@@ -95,7 +94,11 @@ export function DataTable<Row>(props: {
     <TableContainer tabIndex={scrolls ? 0 : undefined}>
       <Table
         size="small"
-        style={{ minWidth: Math.max(900, 94 * columns.length) }}
+        style={{
+          minWidth: Math.max(900, 94 * columns.length),
+          // Columns grow with the text's size, so that their headings stay whole.
+          tableLayout: scrolls ? 'auto' : 'fixed',
+        }}
         className={classes.table}
         aria-label={label}
       >

@@ -129,7 +129,7 @@ export function toAttemptRow(
     results_due_at: record.ended && record.target ? record.createdAt : null,
     pipeline: record.pipeline.name,
     ended: record.ended,
-    summed: record.isGateless ?? false,
+    summed: false,
     created_at: record.createdAt,
     finished_at: record.finishedAt ?? null,
     search_title: record.searchTitle ?? null,

@@ -3,6 +3,10 @@ import { TestDatabases } from '@backstage/backend-test-utils';
 import { migrate } from './migrate';
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
+const directory = resolvePackagePath(
+  '@agent-workloads/backstage-plugin-agent-workloads-backend',
+  'migrations',
+);
 
 async function lockedDatabase() {
   const db = await databases.init('SQLITE_3');
@@ -31,10 +35,6 @@ it('adds the column for targets, and removes it in a rollback', async () => {
   const db = await databases.init('SQLITE_3');
   await migrate(db);
   expect(await db.schema.hasColumn('attempts', 'target')).toBe(true);
-  const directory = resolvePackagePath(
-    '@agent-workloads/backstage-plugin-agent-workloads-backend',
-    'migrations',
-  );
   // Later migrations have indexes on the column.
   for (const name of [
     '20270137_attempt_began_at.js',
@@ -43,6 +43,38 @@ it('adds the column for targets, and removes it in a rollback', async () => {
   ])
     await db.migrate.down({ directory, name });
   expect(await db.schema.hasColumn('attempts', 'target')).toBe(false);
+});
+
+it('hands the runs without a gate that an earlier release archived to Insights', async () => {
+  const db = await databases.init('SQLITE_3');
+  await migrate(db);
+  const name = '20270153_count_gateless_runs.js';
+  await db('knex_migrations').where({ name }).delete();
+  const row = {
+    cluster_uid: 'cluster',
+    cluster: 'embedded',
+    namespace: 'demo',
+    pipeline: 'backup',
+    attempt: 1,
+    phase: 'Failed',
+    ended: true,
+    summed: true,
+    created_at: '2026-11-23T12:00:00Z',
+    record: '{}',
+  };
+  await db('attempts').insert([
+    { ...row, workload_uid: 'a', name: 'gated', gateless_finished_at: null },
+    {
+      ...row,
+      workload_uid: 'b',
+      name: 'gateless',
+      gateless_finished_at: row.created_at,
+    },
+  ]);
+  await db.migrate.up({ directory, name });
+  expect(await db('attempts').where({ summed: false }).pluck('name')).toEqual([
+    'gateless',
+  ]);
 });
 
 it('gives up if the lock stays', async () => {
