@@ -16,6 +16,13 @@ it('tells of a new attempt though the phase is the same', () => {
   ).toEqual(['Normal Pending']);
 });
 
+it('keeps no passing message of a running attempt in its event', () => {
+  const message = 'Argo has not started the run';
+  expect(
+    listStatusTransitions({}, { phase: 'Running', attempt: 1, message }),
+  ).toMatchObject([{ message: 'Attempt 1: The run is in progress' }]);
+});
+
 it('warns of what a person should look at', () => {
   const condition = (
     type: 'Accepted' | 'GateTampered',

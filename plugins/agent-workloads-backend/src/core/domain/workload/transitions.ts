@@ -94,11 +94,16 @@ function listPhaseTransitions(
   const { phase, message = '', attempt } = after;
   const same = before?.phase === phase && before?.attempt === attempt;
   if (phase === undefined || same) return [];
+  // An event stays, and the message of this phase is often outdated a second later.
+  const text =
+    phase === 'Running'
+      ? 'The run is in progress'
+      : withoutQuotation(after, message);
   return [
     {
       type: phase === 'Failed' ? 'Warning' : 'Normal',
       reason: phase,
-      message: `Attempt ${attempt ?? 1}: ${withoutQuotation(after, message)}`,
+      message: `Attempt ${attempt ?? 1}: ${text}`,
     },
   ];
 }
