@@ -3,6 +3,8 @@ import {
   isFinalPhase,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { toKubeTimestamp } from '../domain/time';
+import type { ObservedWorkload } from '../domain/workload/observed';
+import { computeStanding } from '../domain/workload/standing';
 import type { AttemptRecord } from '../storage/history/History';
 import { buildAttemptRecord } from './buildAttemptRecord';
 import { observe } from './observe';
@@ -29,6 +31,8 @@ export async function archiveEndedAttempt(
     { ...ports, artifacts: undefined, pendingPods: new PendingPodInspector() },
     metadata,
     signal,
+    history,
+    status.attempt,
   );
   if (
     observed?.workload.metadata.resourceVersion !== metadata.resourceVersion ||
@@ -51,4 +55,24 @@ export async function archiveEndedAttempt(
     }),
   });
   return true;
+}
+
+/** Archives an attempt that was stopped before it started, when the next one is about to take its place in the status. */
+export async function archiveUnstartedAttempt(
+  ports: ReconcilerPorts,
+  { workload, attempt }: ObservedWorkload,
+  signal: AbortSignal,
+): Promise<void> {
+  const { metadata, status } = workload;
+  if (
+    !status?.stopRequest ||
+    status.argoWorkflow ||
+    status.attempt === attempt ||
+    computeStanding(status).standing !== 'Stopped'
+  )
+    return;
+  // An emergency stop can be older than the workload.
+  const times = [status.stopRequest.at, metadata.creationTimestamp];
+  const endedAt = new Date(Math.max(...times.map(Date.parse)));
+  await archiveEndedAttempt(ports, workload, { endedAt, signal });
 }

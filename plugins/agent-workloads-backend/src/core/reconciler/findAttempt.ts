@@ -25,12 +25,13 @@ export interface FoundAttempt {
   found: FoundRun;
 }
 
-/** Decides which attempt and Workflow a reconcile is about. Undefined if the workload is gone. */
+/** Decides which attempt and Workflow a reconcile is about. With `wanted`, ignores requests for later ones. Undefined if the workload is gone. */
 export async function findAttempt(
   store: ClusterStore,
   workload: AgentWorkload,
   seals: WorkloadSeals,
   { requests, stopRequest }: ReturnType<WorkloadSeals['readRequests']>,
+  wanted?: number,
 ): Promise<FoundAttempt | undefined> {
   const external = await findExternalRun(store, workload, seals);
   const retried = external
@@ -40,6 +41,7 @@ export async function findAttempt(
     external?.attempt ??
     retried ??
     findUnrecordedAttempt(store, workload, seals) ??
+    wanted ??
     getCurrentAttempt(
       workload,
       requests.map(request => request.attempt),

@@ -51,6 +51,7 @@ export async function observe(
   key: ObjectRef,
   signal: AbortSignal,
   archive: ArchiveReader = ports.history,
+  wantedAttempt?: number,
 ): Promise<ObservedWorkload | undefined> {
   const { store, settings } = ports;
   const workload = store.workloads.get(key);
@@ -59,7 +60,13 @@ export async function observe(
   const sealedRequests = seals.readRequests(workload.status);
   const { requests } = sealedRequests;
   const connection = getConnection(store, key.namespace);
-  const current = await findAttempt(store, workload, seals, sealedRequests);
+  const current = await findAttempt(
+    store,
+    workload,
+    seals,
+    sealedRequests,
+    wantedAttempt,
+  );
   if (!current) return undefined;
   const { attempt, original, request, stop, external, found } = current;
   const { start } = found;

@@ -24,6 +24,7 @@ import {
   type EffectContext,
   withoutFinalizer,
 } from './applyEffect';
+import { archiveUnstartedAttempt } from './archiveEndedAttempt';
 import { observe } from './observe';
 import { createArchiveReader } from './readArchive';
 import {
@@ -76,6 +77,7 @@ export async function reconcile(
   if (!seen) return {};
   if (ports.store.manifestProblem && !isEnding(seen))
     return waitForManifests(ports, { observed: seen, archive, signal });
+  await archiveUnstartedAttempt(ports, seen, signal);
   const recorded = await recordObservations(ports, seen, signal);
   const evaluated = await evaluateGates(ports, recorded, signal);
   const reserved = await reserveLimits(ports, evaluated);

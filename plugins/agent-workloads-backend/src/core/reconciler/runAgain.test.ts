@@ -11,6 +11,7 @@ import {
   workloadOf,
 } from '../../testUtils/reconcilerHarness';
 import { buildInputWithoutEvidence } from '../domain/workload/gates/buildPolicyInput';
+import { summarizePreviousAttempts } from '../domain/workload/previousAttempts';
 import { observe } from './observe';
 
 type Cluster = ReturnType<typeof aCluster>;
@@ -250,6 +251,10 @@ describe('an attempt that a person stops', () => {
     await runAgain(cluster);
     await cluster.settle();
     expect(cluster.status()).toMatchObject({ attempt: 2, phase: 'Running' });
+    const records = await cluster.history.listAttempts(TEST_SEALS.scope);
+    expect(summarizePreviousAttempts(2, records, TEST_SEALS)).toMatchObject([
+      { attempt: 1, state: 'Stopped' },
+    ]);
   });
 
   it('goes on if the portal did not record the stop', async () => {
