@@ -645,7 +645,7 @@ paths:
       operationId: deleteEnvironment
       tags: [Environments]
       summary: Remove an environment
-      description: 'Removes an environment and everything in its namespace. Workloads are deleted first, so that their runs are archived, but logs and artifacts are lost if the bucket is in the namespace (see `dataLoss` in a dry run). Returns immediately: repeat the call until `state` is `Removed`.'
+      description: 'Removes an environment and everything in its namespace. Its runs are first stopped and archived, and get up to 2 minutes for their exit handlers and logs. Logs and artifacts are lost if the bucket is in the namespace (see `dataLoss` in a dry run). Returns immediately: repeat the call until `state` is `Removed`.'
       parameters:
         - { name: dryRun, in: query, allowReserved: true, description: 'If true, reports what would be removed, without removing anything.', schema: { type: boolean, default: false } }
       responses:
@@ -870,7 +870,7 @@ paths:
       operationId: deleteWorkload
       tags: [Workloads]
       summary: Delete a workload
-      description: Deletes a workload from its cluster, which ends its run at once, unless the run started outside Backstage. Its attempts and artifacts stay in the archive. For a request, this revokes the approval, even if the workload has already been removed from the cluster.
+      description: Deletes a workload from its cluster, which terminates its run, unless the run started outside Backstage. The workload stays for up to 2 minutes, until Argo has stored the logs of its running steps. Its attempts stay in the archive, and their `dataLoss` says beforehand which logs and files don't. For a request, this revokes the approval, even if the workload has already been removed from the cluster.
       parameters:
         - { name: uid, in: query, allowReserved: true, required: true, description: The UID of the workload to delete. Prevents deleting a newer workload with the same name., schema: { type: string, maxLength: 64 } }
       responses:
@@ -4495,6 +4495,7 @@ components:
         type: { type: string, description: "Argo's node type, such as `Pod`, `Suspend` or `Skipped`. A step that Argo may retry has the type of its tries, not `Retry`." }
         phase: { type: string, enum: [NotStarted, Pending, Running, Waiting, Succeeded, Skipped, Failed, Error, Omitted], description: "The step's phase in Argo, with two additions: `NotStarted` if the run hasn't reached it, and `Waiting` if it is suspended." }
         message: { type: string, description: "Details of the step's phase, such as why it failed." }
+        stopped: { type: boolean, description: "True if the step was cut short, or kept from starting, because its run was stopped or deleted. Its `phase` is then usually `Failed`." }
         templateName: { type: string, description: The name of the Argo template that the step runs. }
         startedAt: { type: string, format: date-time, description: When the step started. Absent until then. }
         finishedAt: { type: string, format: date-time, description: When the step ended. Absent until then. }
@@ -4532,6 +4533,7 @@ components:
         startedAt: { type: string, format: date-time, description: When the try started. Absent until then. }
         finishedAt: { type: string, format: date-time, description: When the try ended. Absent until then. }
         message: { type: string, description: 'Why the try failed, in plain words.' }
+        stopped: { type: boolean, description: True if the try was cut short because its run was stopped or deleted. }
         podName: { type: string, description: "The name of this try's pod. Absent if the step has no `pod`." }
     Blocked:
       type: object
@@ -4620,6 +4622,7 @@ components:
                   nodeId: { type: string, description: "The Argo node ID of the step that stored it. Absent if the backend can't read the artifact." }
                   artifact: { type: string, description: "The artifact's name in that step, as `listArtifacts` returns it." }
         outputsProblem: { type: string, description: Why `outputs` is absent although the Workflow has some. }
+        dataLoss: { type: array, items: { type: string }, description: "Sentences that say which of the attempt's logs and files are lost if the workload is deleted now. Absent if none are." }
         detailsLost: { type: boolean, description: "True if the attempt has run, but its steps, logs and files are missing or incomplete, because the database was restored or replaced, or its retention has ended." }
         pipelineChanged: { type: boolean, description: "True if the attempt hasn't ended, and its pipeline's steps or fixed parameters have changed since it started. The attempt keeps the earlier version." }
         nodes: { type: array, description: "The attempt's steps and gates, linked by their `children`. Argo's grouping nodes, such as DAGs, are omitted.", items: { $ref: '#/components/schemas/Node' } }
