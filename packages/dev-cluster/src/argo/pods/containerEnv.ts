@@ -41,14 +41,17 @@ export function containerEnv(
   return env;
 }
 
-/** Replaces `$(NAME)` as Kubernetes does in commands, arguments and variables. */
+/** Replaces `$(NAME)` and `$$` as Kubernetes does in commands, arguments and variables. */
 export function expand(
   text: string,
   env: Readonly<Record<string, string>>,
 ): string {
   return text.replace(
-    /\$(\$?)\(([A-Za-z_][\w.-]*)\)/g,
-    (whole, escaped, name) => (escaped ? whole.slice(1) : (env[name] ?? whole)),
+    /\$\$|\$\(([^)]*)\)/g,
+    (whole, name: string | undefined) => {
+      if (name === undefined) return '$';
+      return Object.hasOwn(env, name) ? String(env[name]) : whole;
+    },
   );
 }
 
