@@ -60,7 +60,7 @@ test('a team adds a pipeline to its environment, and a platform engineer changes
   await field(/^Name/).fill('who');
   await choose(rita, /^Type/, 'Choice');
   await field(/^Choices/).fill('Noor\nSam');
-  await createFrom(rita, `${name} is ready.`);
+  await createFrom(rita, `${name} was saved, but`);
   await expect(
     rita.getByText('The Secret crm-login does not exist.').first(),
   ).toBeVisible();
@@ -74,7 +74,7 @@ test('a team adds a pipeline to its environment, and a platform engineer changes
   // Petra isn't the pipeline's author, but an administrator.
   await open(petra, changePipeline ?? '');
   await petra.getByRole('textbox', { name: /^Command\W*$/ }).fill('second');
-  await createFrom(petra, `${name} is ready.`, 'Command: first → second');
+  await createFrom(petra, `${name} was saved, but`, 'Command: first → second');
   await expect(petra.getByRole('link', { name: 'Launch a run' })).toBeVisible();
 
   await open(

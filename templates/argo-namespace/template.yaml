@@ -62,6 +62,16 @@ spec:
             - Create the namespace now
           ui:widget: radio
           ui:field: AgentWorkloadArgoNamespaceDelivery
+        # Repeats answers for the review page, which would show IDs instead of titles, and run the lines of a text together.
+        review:
+          type: object
+          ui:field: AgentWorkloadSummary
+          ui:widget: hidden
+          properties:
+            owner: { title: Owner }
+      allOf:
+        - if: { required: [review], properties: { review: { required: [owner] } } }
+          then: { properties: { owner: { ui:backstage: { review: { show: false } } } } }
       dependencies:
         delivery:
           oneOf:

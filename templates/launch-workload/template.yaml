@@ -27,6 +27,12 @@ spec:
           title: Pipeline
           type: string
           ui:field: AgentWorkloadPipelinePicker
+      # Hides the answers that `review` repeats.
+      allOf:
+        - if: { required: [review], properties: { review: { required: [namespace] } } }
+          then: { properties: { namespace: &notInReview { ui:backstage: { review: { show: false } } } } }
+        - if: { required: [review], properties: { review: { required: [pipeline] } } }
+          then: { properties: { pipeline: *notInReview } }
     - title: Describe the run
       required: [objective]
       properties:
@@ -56,6 +62,11 @@ spec:
           ui:field: AgentWorkloadParameters
           # This custom field displays its own validation errors, so the form must not show them a second time.
           ui:hideError: true
+      allOf:
+        - if: { required: [review], properties: { review: { required: [owner] } } }
+          then: { properties: { owner: *notInReview } }
+        - if: { required: [review], properties: { review: { required: [parameters] } } }
+          then: { properties: { parameters: *notInReview } }
     - title: Approval rules
       description: Empty fields use the pipeline’s rules.
       properties:
@@ -78,6 +89,16 @@ spec:
           enum: [true, false]
           enumNames: ['Yes', 'No']
           default: false
+        # Repeats answers for the review page, which would show IDs instead of titles, and run the lines of a text together.
+        review:
+          type: object
+          ui:field: AgentWorkloadSummary
+          ui:widget: hidden
+          properties:
+            namespace: { title: Environment }
+            pipeline: { title: Pipeline }
+            owner: { title: Owner }
+            parameters: { title: Parameters, ui:backstage: { review: { explode: false } } }
   steps:
     - id: launch
       name: Launch the run

@@ -7,7 +7,7 @@ metadata:
   tags: [ai, agents, pipeline]
   annotations:
     # In your copy, set a new version whenever you change the manifests. What an earlier one wrote is then outdated.
-    agent-workloads.io/template-version: 'f0a7ca15'
+    agent-workloads.io/template-version: '5efcd031'
 spec:
   type: pipeline
   owner: group:default/platform
@@ -41,7 +41,7 @@ spec:
           ui:field: AgentWorkloadChanges
           ui:options: &changes
             pipelineField: name
-            ignoredFields: [basis, summary, delivery, repoUrl, unattended]
+            ignoredFields: [basis, summary, review, delivery, repoUrl, unattended]
           ui:backstage: { review: { show: false } }
         summary:
           title: What changes
@@ -52,6 +52,17 @@ spec:
           ui:options: *changes
           # A row without a name takes the review's full width. Names never wrap, so long titles get short ones for phones.
           ui:backstage: { review: { name: '' } }
+        # Repeats answers for the review page, which would show IDs instead of titles, and run the lines of a text together.
+        review:
+          type: object
+          ui:field: AgentWorkloadSummary
+          ui:widget: hidden
+          properties:
+            owner: { title: Owner }
+            namespace: { title: Environment }
+            approvers: { title: Approvers }
+            propose.command: { title: Command }
+            act.command: { title: Runs after gate }
         name:
           title: Name
           description: Use lowercase letters, digits and dashes. Start with a letter.
@@ -141,6 +152,15 @@ spec:
               enum: [true, false]
               enumNames: ['Yes', 'No']
               default: false
+          # Only the form of an existing pipeline sets this, to keep what its command does.
+          if: &expands { required: [expandVariables] }
+          then: &expansion
+            properties:
+              expandVariables:
+                title: Let Kubernetes replace $(NAME) and $$ in this command
+                ui:backstage: { review: { show: false } }
+                description: The pipeline works this way now. Clear this to pass the command to the shell as typed.
+                type: boolean
         act:
           title: Step that carries out approved actions
           type: object
@@ -179,6 +199,8 @@ spec:
               enum: [true, false]
               enumNames: ['Yes', 'No']
               default: true
+          if: *expands
+          then: *expansion
         parameters:
           title: Launch parameters
           description: Asked on the launch page. The values are under `parameters` in `$AGENT_DIR/in/request.json`.
@@ -320,6 +342,17 @@ spec:
           then: { properties: { parameters: *notInReview } }
         - if: { properties: { mode: { const: Manual }, requiredApprovals: { const: 1 }, delivery: { const: apply } } }
           then: { properties: { mode: *notInReview, requiredApprovals: *notInReview, delivery: *notInReview } }
+        # Hides the answers that `review` repeats.
+        - if: { required: [review], properties: { review: { required: [owner] } } }
+          then: { properties: { owner: *notInReview } }
+        - if: { required: [review], properties: { review: { required: [namespace] } } }
+          then: { properties: { namespace: *notInReview } }
+        - if: { required: [review], properties: { review: { required: [approvers] } } }
+          then: { properties: { approvers: *notInReview } }
+        - if: { required: [review], properties: { review: { required: [propose.command] } } }
+          then: { properties: { propose: { properties: { command: *notInReview } } } }
+        - if: { required: [review], properties: { review: { required: [act.command] } } }
+          then: { properties: { act: { properties: { command: *notInReview } } } }
   steps:
     - id: values
       name: Read the platform's rules
@@ -414,12 +447,17 @@ spec:
     links:
       - title: Launch a run
         icon: dashboard
-        if: ${{ parameters.delivery == 'apply' and steps.apply.output.mayLaunch }}
+        if: ${{ parameters.delivery == 'apply' and steps.apply.output.mayLaunch and steps.apply.output.ready }}
         url: ${{ steps.apply.output.url }}
       - title: Change the pipeline
         icon: edit
         if: ${{ parameters.delivery == 'apply' and steps.apply.output.managers == '' }}
         url: /agent-workloads/change?cluster=${{ parameters.cluster }}&namespace=${{ parameters.namespace }}&pipeline=${{ parameters.name }}
+      # The first link is the page's main button.
+      - title: Launch a run
+        icon: dashboard
+        if: ${{ parameters.delivery == 'apply' and steps.apply.output.mayLaunch and not steps.apply.output.ready }}
+        url: ${{ steps.apply.output.url }}
       - title: Open the pull request
         icon: github
         if: ${{ parameters.delivery == 'pullRequest' and steps.git.output.publishTo != 'none' }}
@@ -433,8 +471,10 @@ spec:
         default: true
         if: ${{ parameters.delivery == 'apply' and steps.apply.output.managers == '' }}
         content: |
-          **${{ parameters.name }}** is ready.
-          {% if steps.apply.output.mayLaunch %}
+          **${{ parameters.name }}** ${{ "is ready." if steps.apply.output.ready else "was saved, but its runs can't work yet." }}
+          {% if not steps.apply.output.ready %}
+          Fix this first:
+          {% elif steps.apply.output.mayLaunch %}
           To try it, select **Launch a run**.
           {% else %}
           You can't launch runs here. Ask the environment's owner, **${{ steps.apply.output.environmentOwner }}**.

@@ -7,7 +7,7 @@ metadata:
   tags: [ai, agents, kubernetes, platform]
   annotations:
     # In your copy, set a new version whenever you change the manifests. What an earlier one wrote is then outdated.
-    agent-workloads.io/template-version: '630cff11'
+    agent-workloads.io/template-version: '70f3c132'
 spec:
   type: environment
   owner: group:default/platform
@@ -123,7 +123,7 @@ spec:
           type: string
           ui:field: AgentWorkloadChanges
           ui:options: &changes
-            ignoredFields: [basis, summary, removeData, delivery, repoUrl, platformValues, teamValues, unattended]
+            ignoredFields: [basis, summary, review, removeData, delivery, repoUrl, platformValues, teamValues, unattended]
             dataFields: [bucket, s3, s3Endpoint, postgres, postgresDsn]
           ui:backstage: { review: { show: false } }
         summary:
@@ -135,6 +135,15 @@ spec:
           ui:options: *changes
           # A row without a name takes the review's full width. Names never wrap, so long titles get short ones for phones.
           ui:backstage: { review: { name: '' } }
+        # Repeats answers for the review page, which would show IDs instead of titles, and run the lines of a text together.
+        review:
+          type: object
+          ui:field: AgentWorkloadSummary
+          ui:widget: hidden
+          properties:
+            owner: { title: Owner }
+            launchers: { title: Launchers }
+            system: { title: System }
         title:
           title: Title
           type: string
@@ -230,7 +239,7 @@ spec:
           ui:backstage: { review: { name: Storage limit } }
           type: string
           default: 20Gi
-          pattern: '^[0-9]+(\.[0-9]+)?(k|Ki|M|Mi|G|Gi|T|Ti)?$'
+          pattern: '^(0|[0-9]+(\.[0-9]+)?(k|Ki|M|Mi|G|Gi|T|Ti)|[0-9]{9,}(\.[0-9]+)?)$'
           errorMessage: *sizeProblem
         s3:
           title: S3 storage for files
@@ -794,6 +803,21 @@ spec:
           then: { properties: { launchers: *notInReview } }
         - if: { properties: { readSecrets: { maxItems: 0 } } }
           then: { properties: { readSecrets: *notInReview } }
+        - if: { properties: { pipeline: { const: visual-analysis-template } } }
+          then: { properties: { review: { properties: { approvers: { title: Approvers } } } } }
+        - if: { properties: { pipeline: { const: change-component } } }
+          then: { properties: { review: { properties: { codingAgentCommand: { title: Coding agent command } } } } }
+        # Hides the answers that `review` repeats.
+        - if: { required: [review], properties: { review: { required: [owner] } } }
+          then: { properties: { owner: *notInReview } }
+        - if: { required: [review], properties: { review: { required: [launchers] } } }
+          then: { properties: { launchers: *notInReview } }
+        - if: { required: [review], properties: { review: { required: [system] } } }
+          then: { properties: { system: *notInReview } }
+        - if: { required: [review], properties: { pipeline: { const: visual-analysis-template }, review: { required: [approvers] } } }
+          then: { properties: { approvers: *notInReview } }
+        - if: { required: [review], properties: { pipeline: { const: change-component }, review: { required: [codingAgentCommand] } } }
+          then: { properties: { codingAgentCommand: *notInReview } }
   steps:
     - id: values
       name: Check the values

@@ -89,6 +89,8 @@ export const ANNOTATIONS = {
   targetParameter: `${GROUP}/target-parameter`,
   /** On a WorkflowTemplate, JSON: types of parameters, e.g. `{"max_pages":"integer"}`. See `PipelineParameter.type`. */
   parameterTypes: `${GROUP}/parameter-types`,
+  /** On a pipeline: the `minimum` and `maximum` of its numeric parameters, as JSON. */
+  parameterRanges: `${GROUP}/parameter-ranges`,
   /** On a WorkflowTemplate or an environment's ConfigMap: the title shown in the UI. */
   title: `${GROUP}/title`,
   /** On a WorkflowTemplate or an environment's ConfigMap: the description shown in the UI. */

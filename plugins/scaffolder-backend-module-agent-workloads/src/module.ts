@@ -38,6 +38,7 @@ import {
 import { RepositoryReader } from './gitops/RepositoryReader';
 import { parseRepository } from './gitops/resolveRepository';
 import { recheckApprovalsOnResume } from './resume/recheckApprovalsOnResume';
+import { withNamesInRefusals } from './support/withNamesInRefusals';
 
 /**
  * Adds scaffolder actions that request approvals, launch workloads, and manage pipelines and their environments.
@@ -71,7 +72,7 @@ export const scaffolderModuleAgentWorkloads = createBackendModule({
         const backend = { api, auth };
         const shared = readSharedServices(config);
         const repositories = new RepositoryReader(config, services.reader);
-        actions.addActions(
+        const all = [
           createApplyAction(backend),
           createApplyTemplateAction({ ...backend, catalog }),
           createApprovalAction({
@@ -118,6 +119,9 @@ export const scaffolderModuleAgentWorkloads = createBackendModule({
           createShowManifestsAction(),
           createTestEnvironmentAction({ ...backend, catalog }),
           createWaitAction({ ...backend, catalog }),
+        ];
+        actions.addActions(
+          ...all.map(action => withNamesInRefusals({ catalog }, action)),
         );
       },
     });

@@ -23,6 +23,10 @@ import {
   buildPipelineForm,
   splitPipelineSpec,
 } from '../../agent-workloads-backend/src/features/provisioning/pipelines/buildPipelineForm';
+// eslint-disable-next-line @backstage/no-relative-monorepo-imports
+import { listStepRequirements } from '../../agent-workloads-backend/src/core/domain/pipeline/lint/listStepRequirements';
+// eslint-disable-next-line @backstage/no-relative-monorepo-imports
+import { usesModel } from '../../agent-workloads-backend/src/core/domain/pipeline/usesModel';
 import { createPipelineValuesAction } from './actions/pipelineValues';
 import { addTemplateRecord } from './pipeline/addTemplateRecord';
 
@@ -62,6 +66,12 @@ const QUESTIONS = [
   { name: 'region', type: 'choice', choices: "- 'eu': b #\n \\ us" },
   { name: 'dry_run', type: 'yesNo', yes: true },
 ];
+
+/** What Kubernetes does to a container's arguments, if every variable exists. */
+const expandAsKubernetes = (text: string) =>
+  text.replace(/\$\$|\$\(([^)]*)\)/g, (_, name) =>
+    name === undefined ? '$' : `<${name}>`,
+  );
 
 function isAllowed(answers: JsonObject): boolean {
   const ajv = new Ajv({ strict: false });
@@ -300,7 +310,7 @@ describe('what templates/new-pipeline makes', () => {
       'agent-workloads.io/title': HOSTILE,
       'agent-workloads.io/description': HOSTILE_DESCRIPTION,
     });
-    expect(step('propose').container.args).toEqual(['sh', '-c', HOSTILE]);
+    expect(expandAsKubernetes(step('propose').container.args[2])).toBe(HOSTILE);
     expect(pipeline.spec.arguments.parameters).toEqual([
       { name: 'reason', value: HOSTILE },
       { name: 'team' },
@@ -491,6 +501,95 @@ describe('a pipeline that the template made', () => {
     );
   });
 });
+
+describe('a command', () => {
+  it.each([
+    'echo $(HOME) $HOME ${HOME}',
+    'echo $$ $$$ $$$$ $$(HOME) $',
+    'echo "$(echo $$)" $((1 + 2)) \'$&\' $(',
+  ])(
+    '%s reaches the shell, the form and the pages as it was typed',
+    async command => {
+      const { pipeline, step } = await render({ act: { command } });
+      expect(expandAsKubernetes(step('act').container.args[2])).toBe(command);
+      expect(buildPipelineForm('embedded', pipeline, RITA)).toMatchObject({
+        answers: { act: { command } },
+        notInForm: [],
+      });
+      const { items } = listPipelineContainers(pipeline, () => undefined);
+      expect(items[1]?.command).toBe(command);
+    },
+  );
+
+  it.each([
+    ['ls', 'echo $(HOME)', true],
+    ['ls', 'echo $$(HOME) $$$$', true],
+    ['echo $$', 'echo $$$ $(TOKEN)', true],
+    ['ls', 'echo $(date +%F)', undefined],
+  ])(
+    'that was written as %j and is stored as %j does the same after an update',
+    async (command, stored, expandVariables) => {
+      const { pipeline, step } = await render({ act: { command } });
+      step('act').container.args[2] = stored;
+      const form = buildPipelineForm('embedded', pipeline, RITA);
+      expect(form.notInForm).toEqual([]);
+      expect(form.answers.act).toEqual({
+        command: stored,
+        expandVariables,
+        internet: false,
+      });
+      const updated = await render(form.answers as JsonObject);
+      const [, , script] = updated.step('act').container.args;
+      expect(expandVariables ? script : expandAsKubernetes(script)).toBe(
+        stored,
+      );
+    },
+  );
+});
+
+describe('what a pipeline needs', () => {
+  it.each([true, false])('includes a model: %s', async model => {
+    const { pipeline } = await render({ propose: { ...PROPOSE, model } });
+    expect(usesModel(pipeline)).toBe(model);
+  });
+
+  it('includes the resources that its steps get by default', async () => {
+    const { pipeline } = await render();
+    expect(
+      listStepRequirements(pipeline, () => undefined)?.find(
+        ({ step }) => step === 'act',
+      )?.size,
+    ).toMatchObject({ 'limits.cpu': 1, 'requests.memory': 256 * 1024 ** 2 });
+  });
+});
+
+it.each([
+  ['kubectl-annotate', 'Update', []],
+  ['user:default/rita', 'Apply', ['“agent-workloads.io/run-seconds”']],
+])(
+  'knows whether an update keeps an annotation that %s has added',
+  async (manager, operation, notInForm) => {
+    const { pipeline } = await render();
+    const added = ['run-seconds', 'description'].map(
+      name => `agent-workloads.io/${name}`,
+    );
+    for (const key of added) pipeline.metadata.annotations[key] = '600';
+    const fields = Object.fromEntries(added.map(key => [`f:${key}`, {}]));
+    pipeline.metadata.managedFields = [
+      { manager: 'user:default/rita', operation: 'Apply' },
+      {
+        manager,
+        operation,
+        fieldsV1: { 'f:metadata': { 'f:annotations': fields } },
+      },
+    ];
+    const rita = { ...RITA, fieldManager: 'user:default/rita' };
+    expect(buildPipelineForm('embedded', pipeline, rita)).toMatchObject({
+      answers: { description: '600' },
+      notInForm,
+    });
+  },
+);
 
 describe("the platform's rules", () => {
   const RULES = {

@@ -26,7 +26,9 @@ describe('templates/launch-workload', () => {
     const used = [
       ...JSON.stringify(template.spec.steps).matchAll(/parameters\.(\w+)/g),
     ].map(([, name]) => name);
-    expect([...new Set(used)].sort()).toEqual(asked.sort());
+    expect([...new Set(used)].sort()).toEqual(
+      asked.filter((name: string) => name !== 'review').sort(),
+    );
   });
 
   it('has the fields of the launch form', () => {
@@ -34,7 +36,7 @@ describe('templates/launch-workload', () => {
     const form = launchForm({ parameters: [] });
     const { objective, owner } = task.properties;
     expect(form.task.properties).toMatchObject({ objective, owner });
-    const { wait, ...rules } = approval.properties;
+    const { wait, review, ...rules } = approval.properties;
     expect(form.approval.properties).toMatchObject(rules);
   });
 

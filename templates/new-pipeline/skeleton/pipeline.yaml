@@ -3,6 +3,9 @@
 {% set hasBudget = values.runUsd or values.runTokens or values.monthUsd %}
 {% set platform = values.platform or { labels: {}, spec: {} } %}
 {% macro trustCa() %}if [ -s "$CA_FILE" ]; then ca=$HOME/.ca.crt; for file in "${SSL_CERT_FILE:-/etc/ssl/certs/ca-certificates.crt}" /etc/pki/tls/certs/ca-bundle.crt "$NODE_EXTRA_CA_CERTS" "$CA_FILE"; do [ -r "$file" ] && cat "$file" && echo; done > "$ca"; export SSL_CERT_FILE="$ca" NODE_EXTRA_CA_CERTS="$ca" REQUESTS_CA_BUNDLE="$ca" CURL_CA_BUNDLE="$ca" GIT_SSL_CAINFO="$ca"; fi{% endmacro %}
+{# Kubernetes replaces $(NAME) and $$ in a container's arguments, unless their first $ is doubled. -#}
+{% macro script(step) %}${{ (step.command if step.expandVariables else step.command | replace(r/\$(?=[$(])/g, "$&$&")) | dump }}{% endmacro %}
+{% macro escaped(step) %}{% if script(step) != step.command | dump %}, agent-workloads.io/escaped-command: 'true'{% endif %}{% endmacro %}
 {% macro program(step) %}
 {% if step.model or step.internet %}
       metadata: { labels: { ${{ "agent-workloads.io/reaches-model: 'true'" if step.model else "" }}${{ ", " if step.model and step.internet else "" }}${{ "agent-workloads.io/reaches-internet: 'true'" if step.internet else "" }} } }
@@ -27,7 +30,7 @@
             esac
             exec "$0" "$@"
 {% endif %}
-        args: [sh, -c, ${{ step.command | dump }}]
+        args: [sh, -c, ${{ script(step) }}]
 {% if step.secret %}
         envFrom:
           - configMapRef: { name: agent-workloads-proxy, optional: true }
@@ -129,7 +132,7 @@ spec:
           - { name: act, template: act, depends: gate }
     - { name: gate, annotations: { agent-workloads.io/title: Approval }, suspend: {} }
     - name: propose
-      annotations: { agent-workloads.io/title: Propose actions }
+      annotations: { agent-workloads.io/title: Propose actions${{ escaped(values.propose) }} }
       outputs:
         artifacts:
           - { name: proposal, path: /agent/out/proposal.json, archive: { none: {} } }
@@ -144,7 +147,7 @@ ${{ program(values.propose) }}
           - { name: OPENAI_API_KEY, valueFrom: { secretKeyRef: { name: agent-workloads-litellm, key: api_key } } }
 {% endif %}
     - name: act
-      annotations: { agent-workloads.io/title: Run the actions }
+      annotations: { agent-workloads.io/title: Run the actions${{ escaped(values.act) }} }
       retryStrategy: { limit: '0' } # Overrides Argo's default retries, because a second try would repeat the actions.
       outputs: { artifacts: [{ name: result, path: /agent/out/result.json, archive: { none: {} }, optional: true }] }
 ${{ program(values.act) | replace(r/\n$/, "") }}

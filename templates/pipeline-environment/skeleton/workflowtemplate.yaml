@@ -533,6 +533,9 @@ ${{- platformLabels() }}
     agent-workloads.io/parameter-types: >-
       {"follow_links":"boolean","max_pages":"integer","notify_threshold":"number","use_model":"boolean","analyze_site":"boolean",
       "max_text_characters":"integer","max_captures":"integer","min_captures":"integer","propose_cleanup":"boolean"}
+    agent-workloads.io/parameter-ranges: >-
+      {"max_pages":{"minimum":1,"maximum":500},"notify_threshold":{"minimum":0},"max_text_characters":{"minimum":1000,"maximum":2000000},
+      "max_captures":{"minimum":0,"maximum":30},"min_captures":{"minimum":0,"maximum":30}}
     # The values that the launch form in Backstage starts with. Schedules and API clients that omit these parameters
     # still get the defaults in spec.arguments.
     agent-workloads.io/preselected: '{"analyze_site":"true","max_text_characters":"200000"}'

@@ -2268,7 +2268,7 @@ export const spec = {
           "Environments"
         ],
         "summary": "Remove an environment",
-        "description": "Removes an environment and everything in its namespace. Workloads are deleted first, so that their runs are archived, but logs and artifacts are lost if the bucket is in the namespace (see `dataLoss` in a dry run). Returns immediately: repeat the call until `state` is `Removed`.",
+        "description": "Removes an environment and everything in its namespace. Its runs are first stopped and archived, and get up to 2 minutes for their exit handlers and logs. Logs and artifacts are lost if the bucket is in the namespace (see `dataLoss` in a dry run). Returns immediately: repeat the call until `state` is `Removed`.",
         "parameters": [
           {
             "name": "dryRun",
@@ -3209,7 +3209,7 @@ export const spec = {
           "Workloads"
         ],
         "summary": "Delete a workload",
-        "description": "Deletes a workload from its cluster, which ends its run at once, unless the run started outside Backstage. Its attempts and artifacts stay in the archive. For a request, this revokes the approval, even if the workload has already been removed from the cluster.",
+        "description": "Deletes a workload from its cluster, which terminates its run, unless the run started outside Backstage. The workload stays for up to 2 minutes, until Argo has stored the logs of its running steps. Its attempts stay in the archive, and their `dataLoss` says beforehand which logs and files don't. For a request, this revokes the approval, even if the workload has already been removed from the cluster.",
         "parameters": [
           {
             "name": "uid",
@@ -8309,6 +8309,13 @@ export const spec = {
             },
             "description": "The external tools that manage the environment or pipeline in the cluster, such as `argocd-controller`. If there are any, make edits through that tool. The edit form doesn't apply edits to such a pipeline. For an environment, it refuses changes to fields that the tool owns, unless they are in `edits`."
           },
+          "modelUsers": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "For an environment, the names of the added pipelines that can't run without its model."
+          },
           "secretUses": {
             "type": "array",
             "description": "For an environment, which of its WorkflowTemplates use which Secrets, except those of its services and of Git.",
@@ -8660,6 +8667,14 @@ export const spec = {
           "maxLength": {
             "type": "integer",
             "description": "The maximum number of characters that launch forms accept. Default: 768, or 32768 if `type` is `text`."
+          },
+          "minimum": {
+            "type": "number",
+            "description": "The smallest value that a launch may give a numeric parameter."
+          },
+          "maximum": {
+            "type": "number",
+            "description": "The largest value that a launch may give a numeric parameter."
           },
           "filledFrom": {
             "type": "string",
@@ -16483,6 +16498,10 @@ export const spec = {
             "type": "string",
             "description": "Details of the step's phase, such as why it failed."
           },
+          "stopped": {
+            "type": "boolean",
+            "description": "True if the step was cut short, or kept from starting, because its run was stopped or deleted. Its `phase` is then usually `Failed`."
+          },
           "templateName": {
             "type": "string",
             "description": "The name of the Argo template that the step runs."
@@ -16617,6 +16636,10 @@ export const spec = {
           "message": {
             "type": "string",
             "description": "Why the try failed, in plain words."
+          },
+          "stopped": {
+            "type": "boolean",
+            "description": "True if the try was cut short because its run was stopped or deleted."
           },
           "podName": {
             "type": "string",
@@ -16900,6 +16923,13 @@ export const spec = {
           "outputsProblem": {
             "type": "string",
             "description": "Why `outputs` is absent although the Workflow has some."
+          },
+          "dataLoss": {
+            "type": "array",
+            "items": {
+              "type": "string"
+            },
+            "description": "Sentences that say which of the attempt's logs and files are lost if the workload is deleted now. Absent if none are."
           },
           "detailsLost": {
             "type": "boolean",

@@ -2201,6 +2201,7 @@ components:
         values: { type: object, additionalProperties: true, description: "Settings of an existing environment that its edit form has no field for, such as `storageClass`. You don't need to send them back, because the software template that applies the edit reads and keeps them itself. Absent for pipelines." }
         basis: { type: string, description: 'A hash of the current settings of the environment or pipeline. Pass it as the parameter `basis` to the software template in `template`, which then refuses the edit if somebody has changed the settings in the meantime.' }
         managers: { type: array, items: { type: string }, description: "The external tools that manage the environment or pipeline in the cluster, such as `argocd-controller`. If there are any, make edits through that tool. The edit form doesn't apply edits to such a pipeline. For an environment, it refuses changes to fields that the tool owns, unless they are in `edits`." }
+        modelUsers: { type: array, items: { type: string }, description: "For an environment, the names of the added pipelines that can't run without its model." }
         secretUses:
           type: array
           description: For an environment, which of its WorkflowTemplates use which Secrets, except those of its services and of Git.
@@ -2300,6 +2301,8 @@ components:
         type: { type: string, enum: [string, text, integer, number, boolean], description: 'The kind of form field to show, where `text` is multiline. Argo always receives the value as a string. Default: `string`.' }
         required: { type: boolean, description: "True if a launch must supply a value, because the parameter has no default and isn't filled from a field of the workload." }
         maxLength: { type: integer, description: 'The maximum number of characters that launch forms accept. Default: 768, or 32768 if `type` is `text`.' }
+        minimum: { type: number, description: The smallest value that a launch may give a numeric parameter. }
+        maximum: { type: number, description: The largest value that a launch may give a numeric parameter. }
         filledFrom: { type: string, enum: [jobId, targetUrls, objective, targetPrefix], description: "The field of the workload's spec, such as `objective`, whose value the controller passes as this pipeline parameter. Set that field at launch instead of the parameter." }
     Pipeline:
       type: object

@@ -692,7 +692,7 @@ export interface paths {
         post?: never;
         /**
          * Remove an environment
-         * @description Removes an environment and everything in its namespace. Workloads are deleted first, so that their runs are archived, but logs and artifacts are lost if the bucket is in the namespace (see `dataLoss` in a dry run). Returns immediately: repeat the call until `state` is `Removed`.
+         * @description Removes an environment and everything in its namespace. Its runs are first stopped and archived, and get up to 2 minutes for their exit handlers and logs. Logs and artifacts are lost if the bucket is in the namespace (see `dataLoss` in a dry run). Returns immediately: repeat the call until `state` is `Removed`.
          */
         delete: operations["deleteEnvironment"];
         options?: never;
@@ -869,7 +869,7 @@ export interface paths {
         post?: never;
         /**
          * Delete a workload
-         * @description Deletes a workload from its cluster, which ends its run at once, unless the run started outside Backstage. Its attempts and artifacts stay in the archive. For a request, this revokes the approval, even if the workload has already been removed from the cluster.
+         * @description Deletes a workload from its cluster, which terminates its run, unless the run started outside Backstage. The workload stays for up to 2 minutes, until Argo has stored the logs of its running steps. Its attempts stay in the archive, and their `dataLoss` says beforehand which logs and files don't. For a request, this revokes the approval, even if the workload has already been removed from the cluster.
          */
         delete: operations["deleteWorkload"];
         options?: never;
@@ -2648,6 +2648,8 @@ export interface components {
             basis: string;
             /** @description The external tools that manage the environment or pipeline in the cluster, such as `argocd-controller`. If there are any, make edits through that tool. The edit form doesn't apply edits to such a pipeline. For an environment, it refuses changes to fields that the tool owns, unless they are in `edits`. */
             managers: string[];
+            /** @description For an environment, the names of the added pipelines that can't run without its model. */
+            modelUsers?: string[];
             /** @description For an environment, which of its WorkflowTemplates use which Secrets, except those of its services and of Git. */
             secretUses?: {
                 /** @description The name of the Kubernetes Secret. */
@@ -2776,6 +2778,10 @@ export interface components {
             required: boolean;
             /** @description The maximum number of characters that launch forms accept. Default: 768, or 32768 if `type` is `text`. */
             maxLength?: number;
+            /** @description The smallest value that a launch may give a numeric parameter. */
+            minimum?: number;
+            /** @description The largest value that a launch may give a numeric parameter. */
+            maximum?: number;
             /**
              * @description The field of the workload's spec, such as `objective`, whose value the controller passes as this pipeline parameter. Set that field at launch instead of the parameter.
              * @enum {string}
@@ -5868,6 +5874,8 @@ export interface components {
             phase: "NotStarted" | "Pending" | "Running" | "Waiting" | "Succeeded" | "Skipped" | "Failed" | "Error" | "Omitted";
             /** @description Details of the step's phase, such as why it failed. */
             message?: string;
+            /** @description True if the step was cut short, or kept from starting, because its run was stopped or deleted. Its `phase` is then usually `Failed`. */
+            stopped?: boolean;
             /** @description The name of the Argo template that the step runs. */
             templateName?: string;
             /**
@@ -5930,6 +5938,8 @@ export interface components {
             finishedAt?: string;
             /** @description Why the try failed, in plain words. */
             message?: string;
+            /** @description True if the try was cut short because its run was stopped or deleted. */
+            stopped?: boolean;
             /** @description The name of this try's pod. Absent if the step has no `pod`. */
             podName?: string;
         };
@@ -6049,6 +6059,8 @@ export interface components {
             };
             /** @description Why `outputs` is absent although the Workflow has some. */
             outputsProblem?: string;
+            /** @description Sentences that say which of the attempt's logs and files are lost if the workload is deleted now. Absent if none are. */
+            dataLoss?: string[];
             /** @description True if the attempt has run, but its steps, logs and files are missing or incomplete, because the database was restored or replaced, or its retention has ended. */
             detailsLost?: boolean;
             /** @description True if the attempt hasn't ended, and its pipeline's steps or fixed parameters have changed since it started. The attempt keeps the earlier version. */

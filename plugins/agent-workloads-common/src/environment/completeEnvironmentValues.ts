@@ -249,12 +249,22 @@ const LAUNCHER = /^[^\s,\p{Cc}]{1,253}$/u;
 const SECRET =
   /^(generate|existing|config:[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)$/;
 const QUANTITY = /^[0-9]+(\.[0-9]+)?(m|k|Ki|M|Mi|G|Gi|T|Ti)?$/;
+/** A size without a unit is in bytes, so it needs nine digits. Kubernetes stores 1.1Gi in thousandths of a byte. */
+const SIZE = /^(0|\d+(\.\d+)?(k|Ki|M|Mi|G|Gi|T|Ti)|\d{9,}(\.\d+)?|\d{12,}m)$/;
 const HTTP = ['http:', 'https:'];
 
 const secret = text(SECRET, '');
 /** A Git server issues its tokens, so the backend can't generate them. */
 const gitSecret = text(new RegExp(`(?!generate)${SECRET.source}`), 'existing');
-const size = (preset: string) => text(QUANTITY, preset);
+const quantity = (preset: string) => text(QUANTITY, preset);
+const size = (preset: string) =>
+  checkedText(
+    value =>
+      SIZE.test(value)
+        ? undefined
+        : `${JSON.stringify(value)} must be a size with its unit, such as ${preset}`,
+    preset,
+  );
 const image = (name: keyof typeof ENVIRONMENT_IMAGES) =>
   text(IMAGE, ENVIRONMENT_IMAGES[name]);
 
@@ -343,12 +353,12 @@ export const ENVIRONMENT_FIELDS = {
   ...PLATFORM_FIELDS,
   portalNamespace: text(DNS_LABEL, 'agent-workloads-system'),
   quota: object({
-    cpu: size('16'),
+    cpu: quantity('16'),
     memory: size('24Gi'),
     pods: text(/^[0-9]+$/, '40'),
     storage: size('20Gi'),
-    loadBalancers: size('0'),
-    nodePorts: size('0'),
+    loadBalancers: quantity('0'),
+    nodePorts: quantity('0'),
   }),
   secretsBeforeGate: text(
     /^[-a-z0-9., ]+$/,

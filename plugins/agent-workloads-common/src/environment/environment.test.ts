@@ -227,6 +227,17 @@ describe('completeEnvironmentValues', () => {
     expect(valuesOf({ ...LEAST, postgresDsn }).postgresDsn).toBe(postgresDsn);
   });
 
+  it('refuses a size without a unit', () => {
+    const quota = { memory: '24m', storage: 50 };
+    expect(problemsOf({ ...LEAST, quota, storage: { s3: '10' } })).toEqual([
+      'quota.memory: "24m" must be a size with its unit, such as 24Gi',
+      'quota.storage: "50" must be a size with its unit, such as 20Gi',
+      'storage.s3: "10" must be a size with its unit, such as 10Gi',
+    ]);
+    const exact = { memory: '1181116006400m', storage: '0' };
+    expect(valuesOf({ ...LEAST, quota: exact }).quota).toMatchObject(exact);
+  });
+
   it('takes numbers where people write them', () => {
     expect(valuesOf({ ...LEAST, quota: { cpu: 8, pods: 12 } }).quota).toEqual(
       expect.objectContaining({ cpu: '8', pods: '12' }),

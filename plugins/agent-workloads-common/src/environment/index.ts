@@ -19,6 +19,7 @@ export * from './neededSecrets';
 export * from './pipelineParts';
 export * from './platformRecord';
 export * from './readSecrets';
+export * from './readStepCommand';
 export * from './services';
 export type { NetworkValues } from './networkValues';
 export type { PlatformValues } from './platformValues';

@@ -3,6 +3,7 @@ import { LABELS } from '../constants';
 import { isRecord } from '../isRecord';
 import { shortDigest } from './digest';
 import { isReadSecretName } from './readSecrets';
+import { readStepCommand } from './readStepCommand';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -35,6 +36,7 @@ const secretSchema = z.tuple([
 export interface StepAnswers {
   image?: string;
   command?: string;
+  expandVariables?: boolean;
   secret?: string;
   model?: boolean;
   internet?: boolean;
@@ -59,7 +61,7 @@ export function readPipelineStep(step: Fields): {
   return {
     answers: {
       image,
-      command: program.container.script,
+      ...readStepCommand(step, program.container.script),
       secret,
       model: labels[LABELS.reachesModel] === 'true',
       internet: internet === 'true',

@@ -5,4 +5,4 @@
  * shipped software template, and of environments that are rendered from a values file.
  * @public
  */
-export const TEMPLATE_VERSION = '630cff11';
+export const TEMPLATE_VERSION = '70f3c132';

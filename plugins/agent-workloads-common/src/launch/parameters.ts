@@ -76,6 +76,8 @@ export function parameterField({
   required,
   type = 'string',
   maxLength = MAX_VALUE,
+  minimum,
+  maximum,
 }: PipelineParameter): LaunchField {
   const choices =
     values.length === 0 && type === 'boolean' ? ['true', 'false'] : values;
@@ -92,6 +94,8 @@ export function parameterField({
       maxLength,
       ...(required && { minLength: 1 }),
       ...BY_TYPE[type],
+      ...(minimum !== undefined && { minimum }),
+      ...(maximum !== undefined && { maximum }),
       ...(preset &&
         (type === 'string' || type === 'text') && {
           'ui:emptyValue': '' as const,

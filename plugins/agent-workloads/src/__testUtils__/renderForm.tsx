@@ -1,4 +1,7 @@
-import { catalogApiRef } from '@backstage/plugin-catalog-react';
+import {
+  catalogApiRef,
+  entityPresentationApiRef,
+} from '@backstage/plugin-catalog-react';
 import { catalogApiMock } from '@backstage/plugin-catalog-react/testUtils';
 import { signalApiRef } from '@backstage/plugin-signals-react';
 import {
@@ -67,6 +70,15 @@ const PEOPLE = {
   ),
 };
 
+const PRESENTATION = {
+  forEntity: (entity: unknown) => {
+    const entityRef = String(entity);
+    const primaryTitle = entityRef === BOARD ? 'The Board' : entityRef;
+    const snapshot = { entityRef, primaryTitle };
+    return { snapshot, promise: Promise.resolve(snapshot) };
+  },
+};
+
 type Properties = Record<string, object>;
 
 /** One page of a template's form. */
@@ -99,6 +111,7 @@ export async function renderForm(
       apis={[
         [agentWorkloadsApiRef, api],
         [catalogApiRef, catalogApiMock()],
+        [entityPresentationApiRef, PRESENTATION],
         [signalApiRef, new FakeSignals()],
         [
           scaffolderApiRef,

@@ -10,7 +10,6 @@ import { useText } from '../shared/hooks/useText';
 import { ChangeList } from './ChangeList';
 import { EnvironmentHints } from './EnvironmentHints';
 import {
-  type LinkedValues,
   isChange,
   isVersion,
   LOADING,
@@ -23,17 +22,8 @@ import {
 } from './fieldProps';
 import { type ChangeOptions, useChanges } from './useChanges';
 import { useDerivedValue } from './useDerivedValue';
-import { type ExistingResource, toTargetKey } from './useExistingResource';
+import { toTargetKey } from './useExistingResource';
 import { RefText } from '../shared/components/RefText';
-
-/** Whether the form was opened to change this, or to try again to create it. Typing a name never starts a change. */
-function isOpenedFor(
-  { form }: ExistingResource,
-  opened: LinkedValues,
-): boolean {
-  if (opened.basis === NEW) return opened.owner === form.answers.owner;
-  return isChange(opened);
-}
 
 /** Previews the form's changes. The value is the version that the user reviewed, or "new". */
 export const ChangesField = (
@@ -65,10 +55,11 @@ export const ChangesField = (
   // Otherwise an earlier page has checked the name.
   const isNamedHere =
     (pipelineField ?? namespaceField) in (registry.rootSchema.properties ?? {});
+  // Only a form that was opened for it changes what exists. Typing its name or Start Over after creating it doesn't.
   const isTaken =
     isNamedHere &&
     existing !== undefined &&
-    !(isSameTarget && isOpenedFor(existing, opened));
+    !(isSameTarget && isChange(opened));
   const losses = changes.filter(({ field }) => dataFields.includes(field));
   const losesData = losses.length > 0;
   // After a reload, an unconfirmed form no longer knows its version.

@@ -14,7 +14,8 @@ const askBeforeLeaving = (event: BeforeUnloadEvent) => event.preventDefault();
  */
 export const DraftField = (props: FieldExtensionComponentProps<null>) => {
   const answers = useDebouncedValue(
-    JSON.stringify(props.formContext?.formData ?? {}),
+    // `review` only repeats other answers.
+    JSON.stringify({ ...props.formContext?.formData, review: undefined }),
   );
   useEffect(() => {
     const url = new URL(window.location.href);

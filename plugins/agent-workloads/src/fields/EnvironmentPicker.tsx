@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import type { EnvironmentView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useEnvironments } from '../shared/hooks/useEnvironments';
 import { getEntityName } from '../shared/format/format';
@@ -27,6 +28,7 @@ function filterUsable(
 export const EnvironmentPicker = (props: FieldProps<string>) => {
   const t = useText();
   const { cluster } = getLinkedValues(props);
+  const [opened] = useState({ cluster, namespace: props.formData });
   return (
     <Picker
       {...props}
@@ -36,7 +38,7 @@ export const EnvironmentPicker = (props: FieldProps<string>) => {
         help: t('fields.environment.help'),
         failed: t('fields.environment.failed'),
       }}
-      getOptions={({ items, incomplete }) => ({
+      getOptions={({ items, incomplete, mayCreate }) => ({
         choices: filterUsable(
           items.filter(each => each.cluster === cluster),
           props,
@@ -51,10 +53,27 @@ export const EnvironmentPicker = (props: FieldProps<string>) => {
           }),
         })),
         waitsFor: cluster ? undefined : t('fields.environment.first'),
-        emptyState: {
-          title: t('fields.environment.empty', { cluster: cluster ?? '' }),
-          text: t('fields.environment.emptyText'),
-        },
+        emptyState: items.some(each => each.cluster === cluster)
+          ? {
+              title: t('fields.environment.forbidden'),
+              text: t('fields.environment.forbiddenText'),
+            }
+          : {
+              title: t('fields.environment.empty', { cluster: cluster ?? '' }),
+              text: t(
+                `fields.environment.${mayCreate === false ? 'emptyTextAsk' : 'emptyText'}`,
+              ),
+            },
+        gone:
+          opened.namespace &&
+          opened.cluster === cluster &&
+          filterGaps(incomplete, { cluster }).length === 0 &&
+          !items.some(
+            each =>
+              each.cluster === cluster && each.namespace === opened.namespace,
+          )
+            ? t('fields.environment.gone', { namespace: opened.namespace })
+            : undefined,
         gaps: filterGaps(incomplete, { cluster }),
       })}
     />

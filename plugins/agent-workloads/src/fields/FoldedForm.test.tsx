@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { fireEvent, screen, waitFor } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { parse } from 'yaml';
-import { anEnvironment } from '../../dev/examples';
+import { anEnvironment, aPipeline } from '../../dev/examples';
 import { renderForm } from '../__testUtils__/renderForm';
 import { toInitialAnswers } from './toInitialAnswers';
 
@@ -69,6 +69,9 @@ const listOpenFolds = () =>
   [...document.querySelectorAll('details[open] > summary')].map(
     each => each.textContent,
   );
+
+const listReviewRows = () =>
+  [...document.querySelectorAll('tr')].map(row => row.textContent);
 
 // The form warns about `enumNames` on every render, but Backstage's review needs them.
 beforeEach(() => {
@@ -243,6 +246,51 @@ describe('the environment template', () => {
     expect(screen.getByText('New environment')).toBeVisible();
   });
 
+  it('starts another environment after Start Over, instead of renaming the new one', async () => {
+    const { created } = await renderTemplate('pipeline-environment', {
+      ...WITH_PRICES,
+      initial: { ...PRICES, basis: 'new' },
+    });
+    await screen.findByText(/already has this name/);
+    expect(screen.getByText('New environment')).toBeVisible();
+    await fill(/^Title/, 'Costs');
+    await screen.findByText(/This name is available/);
+    await press('Review');
+    await press('Create');
+    expect(created.mock.calls[0][0]).toMatchObject({
+      namespace: 'team-costs',
+      basis: 'new',
+    });
+    expect(listReviewRows()).toContain('OwnerThe Board');
+    expect(listReviewRows().join()).not.toContain(owner);
+  });
+
+  it('names the pipelines that would lose the model, and the new owner by its title @exhaustive', async () => {
+    const answers = { ...PRICES, owner: 'group:default/a', litellm: 'shared' };
+    const detail = {
+      form: { ...form, answers, modelUsers: ['refunds'] },
+      checks: [],
+    };
+    await renderTemplate('pipeline-environment', {
+      ...WITH_PRICES,
+      answers: new Map([['/environments/embedded/team-prices', detail]]),
+      initial: { ...PRICES, basis: form.basis, litellm: 'none' },
+    });
+    expect(
+      await screen.findByText(/can’t run without one: refunds\./),
+    ).toBeVisible();
+    expect(await screen.findByText('The Board')).toBeVisible();
+  });
+
+  it('refuses a storage limit without a unit @exhaustive', async () => {
+    await renderTemplate('pipeline-environment', {
+      initial: { ...PRICES, storage: '50' },
+    });
+    await press('Review');
+    await screen.findAllByText(/Enter a size with its unit/);
+    expect(screen.queryByText('Create')).toBeNull();
+  });
+
   it('keeps the fold of a taken name open until the next check has ended @exhaustive', async () => {
     await renderTemplate('pipeline-environment', WITH_PRICES);
     await fill(/^Title/, 'Prices');
@@ -275,6 +323,37 @@ describe('the environment template', () => {
       summary: expect.arrayContaining(['Title: Prices → Costs']),
     });
   });
+});
+
+it('the launch template reviews titles @exhaustive', async () => {
+  const pages = readPages('launch-workload').map((schema: object) => ({
+    title: 'Page',
+    schema,
+  }));
+  await renderForm(pages, {
+    environments: [anEnvironment()],
+    pipelines: [
+      aPipeline({ parameters: [{ name: 'command', required: true }] }),
+    ],
+    initial: { owner, objective: 'Upgrade', parameters: { command: 'a\nb' } },
+  });
+  await screen.findByText(aPipeline().title);
+  await press('Next');
+  await screen.findByLabelText(/^Objective/);
+  await press('Next');
+  await press('Review');
+  await screen.findByText('Create');
+  await waitFor(() =>
+    expect(listReviewRows()).toEqual(
+      expect.arrayContaining([
+        `Environment${anEnvironment().title}`,
+        `Pipeline${aPipeline().title}`,
+        'OwnerThe Board',
+        'Parameterscommand: ab',
+      ]),
+    ),
+  );
+  expect(listReviewRows().join()).not.toContain('Parameters > ');
 });
 
 it('the pipeline template needs a title, an image and two commands', async () => {
@@ -365,6 +444,39 @@ describe('changing a pipeline', () => {
     await screen.findByText('New parameter dry_run (yes or no, default no)');
     expect(screen.getByText('Internet after gate')).toBeVisible();
     expect(screen.queryByText('Launch parameters')).toBeNull();
+  });
+
+  it('reviews titles, and the lines of a command', async () => {
+    await renderTemplate('new-pipeline', {
+      ...WITH_PRICES,
+      initial: { ...answers, basis: 'new', act: { command: 'a &&\n  b' } },
+    });
+    await screen.findByText(anEnvironment().title);
+    await press('Review');
+    await screen.findByText('Create');
+    expect(listReviewRows()).toEqual(
+      expect.arrayContaining([
+        'OwnerThe Board',
+        `Environment${anEnvironment().title}`,
+        'Commandpropose',
+        'Runs after gatea &&\u00a0\u00a0b',
+      ]),
+    );
+    expect(screen.getByText('b').closest('li')).not.toHaveTextContent('a');
+    expect(listReviewRows().join()).not.toMatch(/board|team-prices/);
+  });
+
+  it('asks about Kubernetes’ replacements only for a command that has them', async () => {
+    const act = { command: 'echo $(HOME)', expandVariables: true };
+    const { created } = await renderChange(
+      { answers: { ...answers, act } },
+      { act },
+    );
+    await userEvent.click(await screen.findByLabelText(/^Let Kubernetes/));
+    await screen.findByText(/^Let Kubernetes.*: /);
+    await press('Review');
+    await press('Create');
+    expect(created.mock.calls[0][0].act.expandVariables).toBe(false);
   });
 
   it('stops an outsider', async () => {

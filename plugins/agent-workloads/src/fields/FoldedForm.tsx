@@ -71,6 +71,7 @@ export const FoldedForm = (props: Props) => {
   const fields = listFormFields(
     props,
     folds.flatMap(fold => fold.fields),
+    props.registry.schemaUtils,
   ).filter(({ path }) => !(isChanging && fixedFields.includes(path)));
   const isEnvironment = fields.some(
     ({ uiSchema }) => uiSchema['ui:field'] === 'AgentWorkloadNamespaceName',

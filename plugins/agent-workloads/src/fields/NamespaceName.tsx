@@ -18,7 +18,6 @@ import {
   getTextFieldProps,
   isChange,
   getLinkedValues,
-  NEW,
   UNREADABLE,
 } from './fieldProps';
 import { useNamespaceCheck } from './useNamespaceCheck';
@@ -97,13 +96,14 @@ export const NamespaceName = (props: FieldProps<string>) => {
 
 function LiveCheck(props: FieldProps<string> & { name: string }) {
   const { name: namespace } = props;
-  const { cluster = '', owner, basis } = getLinkedValues(props);
+  const { cluster = '', owner, basis, delivery } = getLinkedValues(props);
   // A name stays taken when the user turns out to be unable to read that environment's settings.
   const request = {
     cluster,
     namespace,
     owner,
-    basis: basis === UNREADABLE ? NEW : basis,
+    delivery,
+    basis: basis === UNREADABLE ? undefined : basis,
   };
   const t = useText();
   const links = useLinks();

@@ -26,6 +26,8 @@ export type PickerOptions = {
   waitsFor?: string;
   /** Says why there are no choices, and what to do. */
   emptyState?: { title: string; text: ReactNode };
+  /** Says that the value with which the form was opened no longer exists. The user must then choose its replacement. */
+  gone?: string;
   gaps?: Gap[];
   help?: string;
 };
@@ -72,9 +74,10 @@ export function Picker<T>(
     <AccessibleTheme>
       <Await query={query} errorTitle={labels.failed} skeleton={56}>
         {value => {
-          const { gaps = [], ...offered } = getOptions(value);
+          const { gaps = [], gone, ...offered } = getOptions(value);
           return (
             <>
+              {gone && !formData && <Alert severity="warning">{gone}</Alert>}
               <Choices {...props} {...offered} />
               <GapNotice title={t('fields.gaps')} gaps={gaps} />
             </>
@@ -86,12 +89,12 @@ export function Picker<T>(
 }
 
 function selectValue(
-  { choices }: PickerOptions,
+  { choices, gone }: PickerOptions,
   current?: string,
 ): string | undefined {
   if (choices.some(({ value }) => value === current)) return current;
   const [first, second] = choices.filter(({ disabled }) => !disabled);
-  return second ? undefined : first?.value;
+  return second || gone ? undefined : first?.value;
 }
 
 function Choices(

@@ -1,11 +1,9 @@
 import type { ReactNode } from 'react';
 import { useClusters } from '../shared/hooks/useClusters';
+import { APPLYING_DELIVERIES } from './fieldProps';
 import { useReveal } from './Fold';
 import type { FormField } from './listFormFields';
 import { useDerivedValue } from './useDerivedValue';
-
-/** The deliveries that write to the cluster. */
-const APPLYING_DELIVERIES = ['apply', 'repository'];
 
 /** The choice of delivery for a user who may not apply environments. */
 export function RestrictedDelivery(props: {

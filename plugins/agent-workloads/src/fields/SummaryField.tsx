@@ -8,6 +8,8 @@ import { listRows, trimCommonLines } from './listChanges';
 import { formatManagerNotice } from './managerNotice';
 import { formatNewParameter } from './parameterChanges';
 import { listRemovalEffects } from './RemovalField';
+import { ReviewSummary } from './ReviewSummary';
+import { useTitles } from './useTitles';
 import { type ChangeOptions, useChanges } from './useChanges';
 import { useDerivedValue } from './useDerivedValue';
 
@@ -15,20 +17,22 @@ import { useDerivedValue } from './useDerivedValue';
 const MAX_VALUE_LENGTH = 120;
 
 type Props = FieldExtensionComponentProps<
-  string[],
+  string[] | Record<string, unknown>,
   ChangeOptions & { removal?: boolean }
 >;
 
 /**
  * Renders nothing. The scaffolder's review can only show answers, so this field answers with what the template changes
- * or removes.
+ * or removes. As an object, it answers with readable forms of other answers.
  */
-export const SummaryField = (props: Props) =>
-  props.uiSchema['ui:options']?.removal ? (
+export function SummaryField(props: Props) {
+  if (props.schema.type === 'object') return <ReviewSummary {...props} />;
+  return props.uiSchema['ui:options']?.removal ? (
     <RemovalSummary {...props} />
   ) : (
     <ChangeSummary {...props} />
   );
+}
 
 function RemovalSummary(props: Props) {
   const t = useText();
@@ -47,6 +51,8 @@ function ChangeSummary(props: Props) {
   const { existing, refusal } = query.data ?? {};
   // The review can open before the lookup ends, but only if the name is free.
   const isNew = query.data !== undefined || answers.basis === NEW;
+  const notice = existing && formatManagerNotice(t, existing);
+  const addTitles = useTitles([notice || '', refusal ?? '']);
   const shorten = (text: string) =>
     text.length > MAX_VALUE_LENGTH
       ? `${text.slice(0, MAX_VALUE_LENGTH)}…`
@@ -57,7 +63,7 @@ function ChangeSummary(props: Props) {
     );
     if (refusal !== undefined)
       return [
-        t('fields.changes.unreadable', { reason: refusal }),
+        t('fields.changes.unreadable', { reason: addTitles(refusal) }),
         ...parameters,
       ];
     if (!existing) return isNew ? [t('fields.changes.new'), ...parameters] : [];
@@ -80,7 +86,9 @@ function ChangeSummary(props: Props) {
       ? [formatChangesTitle(t, existing.form), ...lines]
       : [t('fields.changes.none')];
   };
-  const notice = existing && formatManagerNotice(t, existing);
-  useDerivedValue(props, notice ? [notice, ...listLines()] : listLines());
+  useDerivedValue(
+    props,
+    notice ? [addTitles(notice), ...listLines()] : listLines(),
+  );
   return null;
 }

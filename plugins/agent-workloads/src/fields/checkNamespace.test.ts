@@ -20,7 +20,12 @@ const planned =
     ],
   });
 const check = (
-  place: { namespace: string; owner?: string; basis?: string },
+  place: {
+    namespace: string;
+    owner?: string;
+    basis?: string;
+    delivery?: string;
+  },
   planManifests: AgentWorkloadsApi['planManifests'] = planned('created'),
 ) =>
   checkNamespace(
@@ -76,7 +81,7 @@ describe('checkNamespace', () => {
 
   it.each([
     ['', owner, 'taken'],
-    ['new', owner, 'again'],
+    ['new', owner, 'taken'],
     ['new', 'group:default/others', 'taken'],
     ['1a2b3c4d', 'group:default/others', 'again'],
   ])(
@@ -84,6 +89,20 @@ describe('checkNamespace', () => {
     async (basis, by, state) => {
       const place = { namespace, owner: by, basis };
       expect(await check(place, planned('unchanged'))).toMatchObject({ state });
+    },
+  );
+
+  it.each([
+    ['pullRequest', 403, 'unused'],
+    ['show', 403, 'unused'],
+    ['repository', 403, 'refused'],
+    ['show', 400, 'refused'],
+  ])(
+    'with the delivery %s, takes a dry run with %s as %s',
+    async (delivery, status, state) => {
+      expect(
+        await check({ namespace: 'new', delivery }, failing(status)),
+      ).toMatchObject({ state });
     },
   );
 

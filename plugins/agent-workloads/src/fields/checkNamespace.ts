@@ -5,14 +5,14 @@ import {
   LABELS,
   type RequestOptions,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { TAKEN, UNREAD } from './fieldProps';
+import { APPLYING_DELIVERIES, NEW, TAKEN, UNREAD } from './fieldProps';
 import { slugify } from './slugify';
 
 /** Result of the check of a new environment's name. */
 export type NamespaceCheck = {
   /**
    * `taken`: the environment exists, and this form may not overwrite it.
-   * `again`: it exists, and the form is editing it or retrying its creation.
+   * `again`: it exists, and the form may apply it again.
    * `unused`: no environment has it, and the user may not ask the cluster.
    * `unknown`: the check failed. The template checks again before it changes
    * anything.
@@ -28,6 +28,7 @@ export type NamespaceRequest = {
   namespace: string;
   owner?: string;
   basis?: string;
+  delivery?: string;
 };
 
 export const MAX_LENGTH = 63;
@@ -61,17 +62,15 @@ export function suggestNamespace(
 }
 
 /**
- * A form may overwrite an environment only if it was opened to edit it, or is
- * retrying its creation.
+ * A form may overwrite an environment only if it was opened to edit it. A form
+ * that can't tell may do so for the same owner.
  */
 function mayApplyAgain(
   environment: EnvironmentView,
   { owner, basis }: NamespaceRequest,
 ): boolean {
   const isOwner = owner !== undefined && environment.owner === owner;
-  return basis === undefined || basis === 'new'
-    ? isOwner
-    : basis !== UNREAD && basis !== TAKEN;
+  return basis === undefined ? isOwner : ![NEW, UNREAD, TAKEN].includes(basis);
 }
 
 /**
@@ -83,7 +82,7 @@ export async function checkNamespace(
   request: NamespaceRequest,
   options?: RequestOptions,
 ): Promise<NamespaceCheck> {
-  const { cluster, namespace } = request;
+  const { cluster, namespace, delivery = 'apply' } = request;
   try {
     const { items, mayCreate } = await api.listEnvironments({
       ...options,
@@ -94,14 +93,24 @@ export async function checkNamespace(
     );
     if (environment && !mayApplyAgain(environment, request))
       return { state: 'taken', detail: environment.title };
-    if (mayCreate === false) return { state: environment ? 'again' : 'unused' };
+    const unasked = { state: environment ? 'again' : 'unused' } as const;
+    if (mayCreate === false) return unasked;
     const labels = {
       [LABELS.environment]: 'true',
       'pod-security.kubernetes.io/enforce': 'restricted',
     };
     const metadata = { name: namespace, labels };
     const manifests = [{ apiVersion: 'v1', kind: 'Namespace', metadata }];
-    const plan = await api.planManifests(cluster, { manifests }, options);
+    const plan = await api
+      .planManifests(cluster, { manifests }, options)
+      .catch(cause => {
+        // Somebody else applies a pull request or the manifests, so the user needs no permission.
+        const isForbidden = cause instanceof ApiError && cause.status === 403;
+        if (isForbidden && !APPLYING_DELIVERIES.includes(delivery))
+          return undefined;
+        throw cause;
+      });
+    if (!plan) return unasked;
     const failed = plan.objects.find(({ outcome }) => outcome === 'failed');
     if (failed) return { state: 'refused', detail: failed.message };
     const isNew = plan.objects.every(({ outcome }) => outcome === 'created');

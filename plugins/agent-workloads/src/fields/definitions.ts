@@ -239,7 +239,7 @@ export const summary = {
   name: 'AgentWorkloadSummary',
   component: SummaryField,
   schema: makeFieldSchema({
-    output: z => z.array(z.string()),
+    output: z => z.array(z.string()).or(z.record(z.unknown())),
     uiOptions: z =>
       changeOptions(z).extend({
         removal: z

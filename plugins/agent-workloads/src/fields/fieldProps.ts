@@ -25,6 +25,7 @@ export type LinkedValues = {
   title?: string;
   /** The value of the `AgentWorkloadChanges` field. Empty until it has loaded. */
   basis?: string;
+  delivery?: string;
 };
 
 /** Reads the values of the other fields. Their default names are cluster, namespace, pipeline, owner and title. */
@@ -44,6 +45,7 @@ export function readLinkedValues(
     owner: readString(sources.ownerField ?? 'owner'),
     title: readString(sources.titleField ?? 'title'),
     basis: sources.basisField && (readString(sources.basisField) ?? ''),
+    delivery: readString('delivery'),
   };
 }
 
@@ -52,6 +54,9 @@ export const getLinkedValues = <T>({
   uiSchema,
 }: FieldProps<T>): LinkedValues =>
   readLinkedValues(formContext?.formData, uiSchema['ui:options']);
+
+/** The deliveries that write to the cluster. */
+export const APPLYING_DELIVERIES = ['apply', 'repository'];
 
 /** Values of `AgentWorkloadChanges` that fail validation. */
 export const UNREAD = '';

@@ -1,6 +1,8 @@
 import { screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { launchForm } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+// eslint-disable-next-line @backstage/no-relative-monorepo-imports
+import { templateEntity } from '../../../catalog-backend-module-agent-workloads/src/entities/templateEntity';
 import { anEnvironment, aPipeline } from '../../dev/examples';
 import { expectNoA11yProblems } from '../__testUtils__';
 import { page, renderForm } from '../__testUtils__/renderForm';
@@ -110,12 +112,98 @@ describe('the fields of a launching template', () => {
     ).not.toHaveLength(0);
   });
 
+  it.each([
+    ['0', /depth: Enter at least 1\./],
+    ['6', /depth: Enter at most 5\./],
+  ])('refuse %s outside the range of a parameter', async (depth, problem) => {
+    const parameters = [
+      {
+        name: 'depth',
+        type: 'integer' as const,
+        required: false,
+        minimum: 1,
+        maximum: 5,
+      },
+    ];
+    await renderForm([PAGE], {
+      ...DATA,
+      pipelines: [aPipeline({ parameters })],
+      initial: { cluster: 'embedded' },
+    });
+    await userEvent.type(
+      await screen.findByRole('textbox', { name: 'depth' }),
+      depth,
+    );
+    await press('Review');
+    expect(await screen.findAllByText(problem)).not.toHaveLength(0);
+  });
+
+  it('say that their environment was removed, and choose no other one', async () => {
+    const initial = { cluster: 'embedded', namespace: 'team-gone' };
+    await renderForm([PAGE], { ...DATA, initial });
+    expect(await screen.findByText(/“team-gone” was removed/)).toBeVisible();
+    expect(await button(/^Environment/)).not.toHaveTextContent('Market');
+  });
+
+  it.each([
+    [[], /^Ask your platform team for one/],
+    [[anEnvironment({ mayLaunch: false })], /^Ask an environment’s owner/],
+  ])(
+    'tell nobody to create an environment who may not',
+    async (items, advice) => {
+      const { cluster, namespace } = PAGE.schema.properties;
+      const restricted = {
+        ...namespace,
+        'ui:options': { requires: 'mayLaunch' },
+      };
+      await renderForm(
+        [page({ cluster: { ...cluster }, namespace: restricted })],
+        {
+          answers: new Map([
+            ['/environments', { items, incomplete: [], mayCreate: false }],
+          ]),
+        },
+      );
+      expect(await screen.findByText(advice)).toBeVisible();
+    },
+  );
+
   it('say who may not launch in an environment', async () => {
     const launchRefusal = 'Only its owner can launch here';
     const environments = [anEnvironment({ mayLaunch: false, launchRefusal })];
     await renderForm([PAGE], { environments });
     expect(await screen.findByText(launchRefusal)).toBeVisible();
   });
+});
+
+it('a generated template reviews people by their names, and a text with its lines', async () => {
+  const { spec } = templateEntity(
+    aPipeline({
+      parameters: [{ name: 'command', type: 'text', required: true }],
+    }),
+  );
+  const pages = spec.parameters.map(schema => ({ title: 'Page', schema }));
+  await renderForm(pages as Array<ReturnType<typeof page>>, {
+    initial: {
+      objective: 'Upgrade',
+      owner: 'group:default/board',
+      parameters: { command: 'one\ntwo' },
+      onTimeout: 'Escalate',
+      escalateTo: ['group:default/board'],
+    },
+  });
+  for (const _ of pages.slice(1)) await press('Next');
+  await press('Review');
+  await button('Create');
+  const rows = screen.getAllByRole('row').map(row => row.textContent);
+  expect(rows).toEqual(
+    expect.arrayContaining([
+      'OwnerThe Board',
+      'Escalate toThe Board',
+      'commandonetwo',
+    ]),
+  );
+  expect(rows.join()).not.toContain('group:');
 });
 
 it('an environment gets an allowed name from its title, until people change it', async () => {

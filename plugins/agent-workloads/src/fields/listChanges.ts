@@ -11,6 +11,8 @@ export interface SchemaNode {
   properties?: Record<string, SchemaNode>;
   dependencies?: Record<string, { oneOf?: SchemaNode[] }>;
   allOf?: SchemaNode[];
+  if?: { required?: string[]; properties?: object };
+  then?: SchemaNode;
   items?: SchemaNode;
 }
 
@@ -116,8 +118,12 @@ function listVisibleFields(
       ),
     )
     .flatMap(branch => Object.entries(branch.properties ?? {}));
+  // Only a condition on which answers exist is understood.
+  const applies =
+    !part.if?.properties &&
+    part.if?.required?.every(name => answers[name] !== undefined);
   return [
-    ...Object.entries(properties),
+    ...Object.entries({ ...properties, ...(applies && part.then?.properties) }),
     ...dependentFields.filter(([name]) => !(name in properties)),
   ];
 }

@@ -25,6 +25,7 @@ export const matchesPath = (pattern: string, path: string): boolean =>
 export function listFormFields(
   parent: Omit<FormField, 'path'>,
   patterns: readonly string[],
+  schemaUtils: ScaffolderRJSFFieldProps['registry']['schemaUtils'],
   prefix = '',
 ): FormField[] {
   const { schema, uiSchema, idSchema, formData, errorSchema } = parent;
@@ -53,7 +54,15 @@ export function listFormFields(
           ),
       };
       return patterns.some(pattern => pattern.startsWith(`${path}.`))
-        ? listFormFields(field, patterns, `${path}.`)
+        ? listFormFields(
+            {
+              ...field,
+              schema: schemaUtils.retrieveSchema(property, field.formData),
+            },
+            patterns,
+            schemaUtils,
+            `${path}.`,
+          )
         : [field];
     });
 }

@@ -19,8 +19,11 @@ export const fieldMessages = {
     first: 'Choose a cluster first.',
     failed: 'Couldn’t load environments',
     empty: 'No environments available in “{{cluster}}”',
-    emptyText:
-      'Ask your platform team, or create one with the “Agent environment (step 1)” template.',
+    emptyText: 'Create one with the “Agent environment (step 1)” template.',
+    emptyTextAsk: 'Ask your platform team for one.',
+    forbidden: 'You don’t have permission to do this in any environment',
+    forbiddenText: 'Ask an environment’s owner or your platform team.',
+    gone: 'The environment “{{namespace}}” was removed, or you can’t view it. Choose another one.',
     where: '{{namespace}} · {{owner}}',
     unowned: 'no owner',
   },
@@ -97,6 +100,8 @@ export const fieldMessages = {
     },
     secretInUse:
       'The pipeline {{template}} still uses {{secret}} before its gate, so you can’t remove it. Change that pipeline first. To end its access now, revoke the token.',
+    modelInUse:
+      'These pipelines use the model, and can’t run without one: {{names}}.',
     secretGated:
       'The pipeline {{template}} keeps {{secret}} behind its gate, so you can’t add it. Create another Secret, with a token that can only read.',
     effects: {

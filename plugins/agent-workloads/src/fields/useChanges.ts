@@ -1,11 +1,13 @@
 import type { FieldExtensionComponentProps } from '@backstage/plugin-scaffolder-react';
 import { useText } from '../shared/hooks/useText';
+import { hasOnlyRefs } from './entityTitles';
 import { type FormSources, readLinkedValues } from './fieldProps';
 import { describePlatformChanges } from './describePlatformChanges';
 import { type Answers, type Change, listChanges } from './listChanges';
 import { rewordParameterChange } from './parameterChanges';
 import { type ChangeEffects, useChangeEffects } from './useChangeEffects';
 import { useExistingResource } from './useExistingResource';
+import { useTitles } from './useTitles';
 import { listUnusedServices } from './volumes';
 
 export type ChangeOptions = FormSources & {
@@ -26,7 +28,7 @@ export function useChanges<T>({
   /** Services with data that nothing uses after the change. */
   unused: string[];
   changes: Change[];
-  /** The doubtful values that the change keeps. */
+  /** The doubtful values that the change keeps, and the pipelines that it breaks. */
   valueWarnings: string[];
 } {
   const options: ChangeOptions = uiSchema['ui:options'] ?? {};
@@ -63,6 +65,23 @@ export function useChanges<T>({
             : change,
         )
     : [];
+  const addTitles = useTitles(
+    edits.flatMap(({ before, after }) => [before, after]).filter(hasOnlyRefs),
+  );
+  const titled = edits.map(edit =>
+    hasOnlyRefs(`${edit.before},${edit.after}`)
+      ? {
+          ...edit,
+          before: addTitles(edit.before),
+          after: addTitles(edit.after),
+        }
+      : edit,
+  );
+  const { modelUsers } = existing?.form ?? {};
+  const modelWarnings =
+    modelUsers && answers.litellm === 'none'
+      ? [t('fields.changes.modelInUse', { names: modelUsers.join(', ') })]
+      : [];
   const deletions = (answers.removeData ? unused : []).map(service => ({
     field: 'removeData',
     title: t('fields.changes.service', { service }),
@@ -78,10 +97,10 @@ export function useChanges<T>({
   }));
   return {
     ...effects,
-    valueWarnings: platform?.warnings ?? [],
+    valueWarnings: [...(platform?.warnings ?? []), ...modelWarnings],
     query,
     answers,
     unused,
-    changes: [...edits, ...deletions, ...updates],
+    changes: [...titled, ...deletions, ...updates],
   };
 }

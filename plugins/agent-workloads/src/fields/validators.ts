@@ -17,6 +17,7 @@ import {
   MAX_LENGTH,
   getNamespaceNameProblem,
 } from './checkNamespace';
+import { listRefs, loadTitles, withTitles } from './entityTitles';
 import {
   type LinkedValues,
   type FormSources,
@@ -69,8 +70,10 @@ const createValidator =
       options,
       answers: formData,
     });
-    for (const problem of new Set(problems))
-      if (problem !== undefined) validation.addError(problem);
+    const messages = [...new Set(problems)].filter(text => text !== undefined);
+    const titles = await loadTitles(apiHolder, listRefs(messages));
+    for (const message of messages)
+      validation.addError(withTitles(message, titles));
   };
 
 /** Refuses a pipeline that does not exist any more or can't be launched. */
@@ -113,13 +116,16 @@ export const validateUrls = createValidator<string[]>(
 
 /** Refuses a name that is invalid or taken, or that the portal may not create. */
 export const validateNamespaceName = createValidator<string>(
-  async (namespace, { api, t, linked: { cluster, owner, basis } }) => {
+  async (
+    namespace,
+    { api, t, linked: { cluster, owner, basis, delivery } },
+  ) => {
     if (!namespace) return [];
     const problem = getNamespaceNameProblem(namespace);
     if (problem)
       return [t(`fields.namespace.${problem}`, { max: String(MAX_LENGTH) })];
     if (!cluster) return [];
-    const request = { cluster, namespace, owner, basis };
+    const request = { cluster, namespace, owner, basis, delivery };
     const { state, detail = '' } = await checkNamespace(api, request);
     return state === 'taken' || state === 'refused'
       ? [t(`fields.namespace.${state}`, { detail })]

@@ -11,7 +11,8 @@ export type FieldProblem =
         | 'decimal'
         | 'tooManyDigits';
     }
-  | { key: 'tooLong' | 'tooManyUrls' | 'tooMany'; max: number }
+  | { key: 'tooLong' | 'tooManyUrls' | 'tooMany' | 'atMost'; max: number }
+  | { key: 'atLeast'; min: number }
   | { key: 'number' | 'range'; min: number; max: number }
   | { key: 'twoNumbers'; readings: readonly [string, string] }
   | { key: 'said'; text: string };

@@ -20,6 +20,9 @@ export function formatProblem(
       const [first, second] = problem.readings;
       return t('launch.problem.twoNumbers', { first, second });
     }
+    case 'atLeast':
+      return t('launch.problem.atLeast', { min: String(problem.min) });
+    case 'atMost':
     case 'tooLong':
     case 'tooManyUrls':
     case 'tooMany':

@@ -43,6 +43,9 @@ export function getSchemaProblem(
   }
   if (problem && !new RegExp(pattern).test(sent))
     return parseProblem ?? { key: problem };
+  if (Number(sent) < (schema.minimum ?? -Infinity))
+    return { key: 'atLeast', min };
+  if (Number(sent) > max) return { key: 'atMost', max };
   return value.length > maxLength
     ? { key: 'tooLong', max: maxLength }
     : undefined;

@@ -154,6 +154,8 @@ export const launchMessages = {
     tooLong: 'Enter at most {{max}} characters.',
     tooManyUrls: 'Enter at most {{max}} URLs.',
     tooMany: 'Choose at most {{max}}.',
+    atLeast: 'Enter at least {{min}}.',
+    atMost: 'Enter at most {{max}}.',
     duplicateUrl: 'This URL is already in the list.',
     choose: 'Choose one of the values.',
     tooManyDigits: 'This number has too many digits. Enter at most 15.',

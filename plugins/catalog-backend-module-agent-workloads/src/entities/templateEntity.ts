@@ -8,6 +8,7 @@ import {
   type PipelineView,
   pipelineEntityName,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { buildReview } from './buildReview';
 import { originOf, ownerOf, PIPELINE_ANNOTATION, textsOf } from './commonParts';
 
 /** A software template with one step. */
@@ -61,6 +62,7 @@ export function templateEntity(pipeline: PipelineView): LaunchTemplate {
     ? withoutApproval(form)
     : form;
   const { title, properties = {}, ...rest } = parameters ?? {};
+  const review = buildReview({ task, parameters, approval });
   const own = {
     ...rest,
     properties: Object.fromEntries(
@@ -83,12 +85,18 @@ export function templateEntity(pipeline: PipelineView): LaunchTemplate {
       owner: ownerOf(pipeline.owner),
       presentation: { buttonLabels: { createButtonText: 'Launch' } },
       parameters: [
-        task,
+        { ...task, ...review.task },
         ...(parameters
-          ? [{ title, properties: { parameters: { type: 'object', ...own } } }]
+          ? [
+              {
+                title,
+                properties: { parameters: { type: 'object', ...own } },
+                ...review.parameters,
+              },
+            ]
           : []),
         ...(storage ? [storage] : []),
-        approval,
+        { ...approval, ...review.approval },
       ],
       steps: [
         {

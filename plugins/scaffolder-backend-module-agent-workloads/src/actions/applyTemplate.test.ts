@@ -94,6 +94,15 @@ async function run(options: Parameters<typeof aContext<Context>>[0]) {
 }
 
 describe('argo:workflow-template:apply', () => {
+  it.each(['missing-in-environment', 'too-few-approvers'])(
+    "applies a pipeline with the warning %s, but doesn't call it ready",
+    async rule => {
+      backend([{ ...WARNING, rule }]);
+      const { outputs } = await run({ input: INPUT });
+      expect(outputs).toMatchObject({ outcome: 'configured', ready: false });
+    },
+  );
+
   it('lints with the labels that it adds, prints advice and applies', async () => {
     const calls = backend([WARNING]);
     const { error, log, outputs } = await run({
@@ -121,6 +130,7 @@ describe('argo:workflow-template:apply', () => {
       manifest: expect.stringContaining('labels:\n    a: c\n    team: a'),
       outcome: 'configured',
       problems: [WARNING],
+      ready: true,
       url: '/agent-workloads/launch?pipeline=embedded%2Fteam-a%2FWorkflowTemplate%2Fanalysis',
     });
   });

@@ -9,6 +9,7 @@ import {
   withLabels,
   type Manifest,
 } from '../manifests';
+import { blocksRuns } from '../pipeline/blocksRuns';
 import {
   getDirectUserOptions,
   clusterInput,
@@ -138,6 +139,12 @@ export const createApplyTemplateAction = (
             .describe(
               'The lint warnings. Errors fail the step, and nothing is applied.',
             ),
+        ready: z =>
+          z
+            .boolean()
+            .describe(
+              "False if `problems` has a reason why runs can't work yet, such as a missing Secret or model, too small a quota, or too few approvers.",
+            ),
         url: z =>
           z
             .string()
@@ -186,6 +193,7 @@ export const createApplyTemplateAction = (
             await getDirectUserOptions(backend, ctx),
           );
           ctx.output('problems', problems);
+          ctx.output('ready', !problems.some(blocksRuns));
           // A single entry, because the task log can reorder entries with the same timestamp.
           ctx.logger.info(
             [

@@ -28,6 +28,7 @@ describe('agent-workload:environment:test', () => {
   it('reports failures first and as plain text, without failing the task', async () => {
     const checks = [
       { what: 'Argo starts', healthy: true },
+      { what: 'No isolation', healthy: true, note: true, reason: 'Local' },
       { what: 'S3', healthy: false, reason: 'It said\n# ![x](y)' },
     ];
     const { passed, report } = await runWith(200, {
@@ -40,6 +41,7 @@ describe('agent-workload:environment:test', () => {
       expect.stringContaining('The trial run failed'),
       '',
       expect.stringMatching(/^- \*\*Failed: S3.\*\* It said # \\?!\\\[x/),
+      '- **Note: No isolation.** Local',
       '- Passed: Argo starts',
     ]);
   });

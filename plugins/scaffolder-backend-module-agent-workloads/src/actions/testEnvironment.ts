@@ -70,16 +70,26 @@ async function runTrial(
   return trial;
 }
 
-function formatCheck({ what, healthy, warning, reason }: SetupLine): string {
-  if (healthy && !warning) return `- Passed: ${escapeMarkdown(what)}`;
-  const label = healthy ? 'Warning' : 'Failed';
-  const cause = escapeMarkdown((reason ?? '').replace(/\s+/g, ' '));
+/** In the order of the report. */
+const LABELS = ['Failed', 'Not checked', 'Warning', 'Note', 'Passed'];
+
+function getLabel({ healthy, unchecked, warning, note }: SetupLine): string {
+  if (unchecked) return 'Not checked';
+  if (!healthy) return 'Failed';
+  if (warning) return 'Warning';
+  return note ? 'Note' : 'Passed';
+}
+
+function formatCheck(check: SetupLine): string {
+  const { what, reason = '' } = check;
+  const label = getLabel(check);
+  if (label === 'Passed') return `- Passed: ${escapeMarkdown(what)}`;
+  const cause = escapeMarkdown(reason.replace(/\s+/g, ' '));
   return `- **${label}: ${escapeMarkdown(what)}.** ${cause}`;
 }
 
 function formatTrial({ state, checks, network }: EnvironmentTrial): string {
-  const rank = ({ healthy, warning }: SetupLine) =>
-    Number(healthy) + Number(healthy && !warning);
+  const rank = (check: SetupLine) => LABELS.indexOf(getLabel(check));
   const lines = [...checks, ...network].sort((a, b) => rank(a) - rank(b));
   const headline =
     state === 'Succeeded'

@@ -6,6 +6,7 @@ import {
   NEW_BASIS,
 } from '../actions/checkBasis';
 import { parseManifests } from '../manifests';
+import { blocksRuns } from '../pipeline/blocksRuns';
 import { getDirectUserOptions, type BackendOptions } from '../support';
 import { hasErrorName } from '../support/hasErrorName';
 import type { Warning } from './describePullRequest';
@@ -79,11 +80,13 @@ export async function checkCluster(
         { manifest: first?.object ?? {}, namespace },
         options,
       );
-      for (const { severity, message } of problems)
-        if (severity === 'error')
+      for (const problem of problems)
+        if (problem.severity === 'error' || blocksRuns(problem))
           warnings.push({
-            text: '**Backstage would refuse to apply this pipeline:**',
-            detail: message,
+            text: blocksRuns(problem)
+              ? "**Runs of this pipeline can't work yet:**"
+              : '**Backstage would refuse to apply this pipeline:**',
+            detail: problem.message,
           });
     }
   } catch (error) {

@@ -12,6 +12,7 @@ import { findEnvironment } from '../../core/kube/templates';
 import type { ProvisioningServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { findProvisioning } from './createProvisioning';
+import { findApproverShortage } from './pipelines/findApproverShortage';
 import { describeInheritance } from './pipelines/pipelineDependents';
 
 /** Creates, checks and removes environments, in clusters with a provisioner account. */
@@ -53,6 +54,13 @@ export function initProvisioning(
         { namespace, name: pipeline.metadata.name },
         readBudget(pipeline).budget,
       ),
+  });
+  extensions.addPipelineCheck({
+    rule: 'too-few-approvers',
+    // A launch checks its own approvers.
+    appliesToLaunch: false,
+    check: (pipeline, namespace, store) =>
+      findApproverShortage(services, pipeline, namespace, store),
   });
   extensions.addPipelineCheck({
     rule: 'missing-in-environment',

@@ -44,8 +44,9 @@ import {
 } from './findPipelines';
 import { readCatalogMetadata } from './readCatalogMetadata';
 import type { Clusters } from '../../kube/Clusters';
+import { readParameterRanges } from '../../domain/pipeline/parameterRanges';
+import { readParameterTypes } from '../../domain/pipeline/readParameterTypes';
 import { readPreselected } from '../../domain/pipeline/preselected';
-import { readParameterTypes } from './readParameterTypes';
 import { readEnvironmentTitle } from './Environments';
 import { createTemplateLookup, findEnvironment } from '../../kube/templates';
 import { withLaunchAccess } from './withLaunchAccess';
@@ -193,6 +194,7 @@ export function computeDefaultTerms(
 function listParameterViews(template: WorkflowTemplate): PipelineParameter[] {
   const userParameters = listUserParameters(template);
   const types = readParameterTypes(template);
+  const ranges = readParameterRanges(template);
   const preselected = readPreselected(template);
   return (template.spec.arguments?.parameters ?? [])
     .filter(
@@ -201,6 +203,7 @@ function listParameterViews(template: WorkflowTemplate): PipelineParameter[] {
     )
     .map(parameter => ({
       ...toParameterView(parameter, types.get(parameter.name)),
+      ...ranges?.get(parameter.name),
       preselected: preselected?.get(parameter.name),
     }));
 }

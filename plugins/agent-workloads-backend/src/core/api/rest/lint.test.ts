@@ -171,6 +171,40 @@ describe('POST /clusters/{cluster}/pipelines/lint', () => {
     });
   });
 
+  it.each([
+    [2, []],
+    [
+      3,
+      [
+        'The gate needs 3 approvals, but only 2 people can approve. Add approvers, or require fewer approvals',
+      ],
+    ],
+  ])(
+    'counts the approvers for %s approvals',
+    async (requiredApprovals, messages) => {
+      const templates = [
+        { name: 'main', dag: { tasks: [{ name: 'gate', template: 'gate' }] } },
+        { name: 'gate', suspend: {} },
+      ];
+      const manifest = aTemplate({ spec: { entrypoint: 'main', templates } });
+      manifest.metadata.annotations = {
+        ...manifest.metadata.annotations,
+        [ANNOTATIONS.endsAtGate]: 'true',
+        [ANNOTATIONS.approvalFloor]: JSON.stringify({
+          mode: 'Manual',
+          approvers: ['group:default/risk'],
+          requiredApprovals,
+        }),
+      };
+      const { body } = await lint({ manifest, namespace: 'demo' });
+      expect(
+        body.problems.filter(
+          ({ rule }: { rule: string }) => rule === 'too-few-approvers',
+        ),
+      ).toMatchObject(messages.map(message => ({ message })));
+    },
+  );
+
   it('names the active schedules that the new version breaks', async () => {
     const { spec } = aWorkload();
     const { orchestration } = spec;

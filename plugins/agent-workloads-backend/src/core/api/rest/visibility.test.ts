@@ -100,7 +100,7 @@ describe('a namespace that somebody may not see', () => {
     const { body, status } = await launch('elsewhere');
     expect(status).toBe(400);
     expect(body.error.message).toBe(
-      'The controller doesn\'t watch the namespace "elsewhere" of the cluster "embedded"',
+      'There is no environment "elsewhere" in the cluster "embedded". It was removed, or the backend doesn\'t watch its namespace. Choose another environment',
     );
   });
 

@@ -1,6 +1,7 @@
 import {
   ENVIRONMENT_CONFIGMAP,
   type PipelineContainerList,
+  readStepCommand,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { ArgoTemplate, WorkflowTemplate } from '../argo/types';
 import { sha256Hex } from '../digest';
@@ -36,14 +37,22 @@ export function listPipelineContainers(
 ): { items: ContainerView[]; hasMore: boolean } {
   const { templates, problems } = walkPipeline(pipeline, lookup);
   const containers = [...templates].flatMap(template =>
-    listContainers(template, pipeline.spec.templateDefaults ?? {}),
+    listContainers(template, pipeline.spec.templateDefaults ?? {}).map(
+      ([step, container]) => ({ step, container, template }),
+    ),
   );
   return {
-    items: containers.slice(0, MAX_CONTAINERS).map(([step, container]) => ({
-      step,
-      image: resolveImage(String(container.image ?? ''), pipeline, environment),
-      command: formatCommand(container),
-    })),
+    items: containers
+      .slice(0, MAX_CONTAINERS)
+      .map(({ step, container, template }) => ({
+        step,
+        image: resolveImage(
+          String(container.image ?? ''),
+          pipeline,
+          environment,
+        ),
+        command: readStepCommand(template, formatCommand(container)).command,
+      })),
     hasMore:
       containers.length > MAX_CONTAINERS ||
       problems.some(({ rule }) => INCOMPLETE_RULES.includes(rule)),

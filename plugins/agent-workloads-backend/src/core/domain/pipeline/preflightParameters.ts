@@ -9,6 +9,7 @@ import { listMountedFiles } from '../contract/runFiles';
 import type { ArgoParameter, WorkflowTemplate } from '../argo/types';
 import { hasTemplateSyntax, usesParameter } from '../argo/templateSyntax';
 import { splitCommaList } from '../text';
+import { findRangeProblem } from './parameterRanges';
 import type { Problem } from './problem';
 
 interface ParameterOptions {
@@ -117,6 +118,8 @@ function checkSuppliedParameter(
           : ''
       }`,
     );
+  const outOfRange = findRangeProblem(template, name, value);
+  if (outOfRange) return problem('ParameterIllegal', outOfRange);
   return checkParameterValue(parameter, value, template);
 }
 

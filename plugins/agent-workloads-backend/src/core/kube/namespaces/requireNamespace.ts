@@ -161,7 +161,7 @@ function assertAcceptsRuns(
     throw new InputError(
       pattern
         ? `The namespace "${name}" of the cluster "${store.name}" isn't connected. It matches the pattern ${pattern.namespace}, so it must have the label ${label}, and can't be an environment`
-        : `The controller doesn't watch ${describe(store, name)}`,
+        : `There is no environment "${name}" in the cluster "${store.name}". It was removed, or the backend doesn't watch its namespace. Choose another environment`,
     );
   const environment = findEnvironment(store, name);
   const since = environment?.metadata.annotations?.[ANNOTATIONS.removing];

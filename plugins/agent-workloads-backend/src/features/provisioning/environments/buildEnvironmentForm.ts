@@ -12,7 +12,9 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { JsonObject } from '@backstage/types';
 import { canonicalJson } from '../../../core/domain/digest';
+import { isPartOfEnvironment } from '../../../core/domain/pipeline/findPipelineManager';
 import { listSecretUses } from '../../../core/domain/pipeline/lint/listSecretUses';
+import { usesModel } from '../../../core/domain/pipeline/usesModel';
 import type { KubeObject } from '../../../core/kube/ClusterObjects';
 import {
   extractEnvironmentValues,
@@ -74,6 +76,10 @@ export function buildEnvironmentForm(
     ...findMissingObjects(configMap, objects).map(({ part }) => part),
     ...findMissingPipeline(found, objects),
   ];
+  const templates = objects.filter(({ kind }) => kind === 'WorkflowTemplate');
+  const modelUsers = templates
+    .filter(template => !isPartOfEnvironment(template) && usesModel(template))
+    .map(({ metadata }) => metadata.name);
   return {
     template: getEnvironmentTemplate(configMap),
     answers,
@@ -88,9 +94,8 @@ export function buildEnvironmentForm(
       .join(''),
     // People also create single objects with kubectl. The manager of this ConfigMap owns the environment.
     managers: listExternalManagers(configMaps),
-    secretUses: listSecretUses(
-      objects.filter(({ kind }) => kind === 'WorkflowTemplate'),
-    ),
+    secretUses: listSecretUses(templates),
+    ...(modelUsers.length > 0 && { modelUsers }),
     notInForm: [
       ...describeCustomRequests(objects),
       ...edits.map(

@@ -6,6 +6,7 @@ import { parseAllDocuments } from 'yaml';
 import type { KubeObject } from '../../../core/kube/ClusterObjects';
 import type { ConfigMap } from '../../../core/kube/ClusterStore';
 import type { WorkflowTemplate } from '../../../core/domain/argo/types';
+import { readParameterRanges } from '../../../core/domain/pipeline/parameterRanges';
 import { aTemplate, aWorkflow, InMemoryClusterStore } from '../../../testUtils';
 import { InMemoryObjects, refusal } from '../__testUtils__/InMemoryObjects';
 import { checkEnvironment } from './checkEnvironment';
@@ -94,6 +95,53 @@ it('names parts of the template that somebody has deleted', async () => {
       'The ResourceQuota agent-workloads does not exist',
     ],
   );
+});
+
+it.each([true, false])(
+  'names a pipeline that needs a model which the environment lacks, and not the Secret. It exists: %s',
+  async hasSecret => {
+    const { store, problems, drop } = anEnvironment();
+    for (const own of store.environments.list())
+      store.put({ ...own, data: { ...own.data, litellm_url: '' } });
+    if (!hasSecret) drop('Secret', 'agent-workloads-litellm');
+    expect(await problems()).toMatchObject([
+      {
+        reason: expect.stringMatching(
+          /^The pipeline visual-analysis-template uses the environment's model, but the environment has none/,
+        ),
+      },
+    ]);
+  },
+);
+
+it("counts Argo's container against the quota", async () => {
+  const { objects, problems } = anEnvironment();
+  objects.put({
+    apiVersion: 'v1',
+    kind: 'ResourceQuota',
+    metadata: { name: 'agent-workloads', namespace: NS },
+    spec: { hard: { 'limits.cpu': '2', pods: '1' } },
+  });
+  expect((await problems()).map(({ reason }) => reason)).toEqual([
+    expect.stringContaining(
+      "(limits.cpu: 2 needed besides Argo's container, 2 left)",
+    ),
+  ]);
+});
+
+it('enforces each range that a parameter of the shipped pipeline states', () => {
+  const { store } = anEnvironment();
+  const stated = store.templates.list(NS).flatMap(template =>
+    (template.spec.arguments?.parameters ?? []).flatMap(
+      ({ name, description = '' }) => {
+        const [, min, max] = /\((\d+) to (\d+)\)/.exec(description) ?? [];
+        const range = readParameterRanges(template)?.get(name);
+        return min ? { range, minimum: Number(min), maximum: Number(max) } : [];
+      },
+    ),
+  );
+  expect(stated).toHaveLength(4);
+  for (const { range, ...expected } of stated) expect(range).toEqual(expected);
 });
 
 it('names a missing pull Secret', async () => {

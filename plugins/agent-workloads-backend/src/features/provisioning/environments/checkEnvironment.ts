@@ -8,6 +8,7 @@ import type { WorkflowTemplate } from '../../../core/domain/argo/types';
 import { formatNames } from '../../../core/domain/formatNames';
 import { findLocalS3Service } from '../../../core/domain/pipeline/findLocalS3Service';
 import { listStepRequirements } from '../../../core/domain/pipeline/lint/listStepRequirements';
+import { usesModel } from '../../../core/domain/pipeline/usesModel';
 import { getErrorMessage } from '../../../core/domain/text';
 import type {
   ClusterObjects,
@@ -73,18 +74,27 @@ export function checkEnvironment(
       listAll(account, namespace, kinds),
       account.read(KINDS.configMaps, { namespace, name: ARGO_CONFIGMAP }),
     ]);
-    const pipelines = store.templates
-      .list(namespace)
-      .filter(({ metadata }) => metadata.labels?.[LABELS.pipeline] === 'true');
+    const pipelines = pipeline
+      ? [pipeline]
+      : store.templates
+          .list(namespace)
+          .filter(
+            ({ metadata }) => metadata.labels?.[LABELS.pipeline] === 'true',
+          );
+    const lacksModel =
+      findEnvironment(store, namespace)?.data?.litellm_url === '';
     const lookup = createTemplateLookup(store, namespace);
     const runs = checkRunPrerequisites({
       namespace,
       needs: new Map(
-        (pipeline ? [pipeline] : pipelines).map(template => [
+        pipelines.map(template => [
           template.metadata.name,
           listStepRequirements(template, lookup),
         ]),
       ),
+      withoutModel: pipelines
+        .filter(template => lacksModel && usesModel(template))
+        .map(({ metadata }) => metadata.name),
       secrets: indexSecretKeys(Secret),
       argoKeys: listArgoSecretKeys(forArgo),
       hasS3Identity: Boolean(

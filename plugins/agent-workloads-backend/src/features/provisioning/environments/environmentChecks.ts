@@ -4,6 +4,7 @@ import {
   type SetupLine,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { StepRequirements } from '../../../core/domain/pipeline/lint/listStepRequirements';
+import { MODEL_SECRET } from '../../../core/domain/pipeline/usesModel';
 import type { KubeObject } from '../../../core/kube/ClusterObjects';
 import { OBJECT_STORE_SECRET } from '../../../core/kube/parseObjectStoreSecret';
 import { ARGO_CONFIGMAP } from './argoSecrets';
@@ -20,6 +21,8 @@ export interface EnvironmentFacts {
   namespace: string;
   /** By pipeline. Undefined if the backend can't read the whole pipeline. */
   needs: ReadonlyMap<string, readonly StepRequirements[] | undefined>;
+  /** The pipelines that use the environment's model, although it has none. */
+  withoutModel: readonly string[];
   secrets: SecretKeys;
   /** The keys that Argo reads from the S3 Secret. Undefined if Argo's ConfigMap can't be parsed. */
   argoKeys: readonly string[] | undefined;
@@ -38,6 +41,11 @@ type Problem = Pick<SetupLine, 'reason' | 'cure'>;
 /** Checks what a run needs in order to start, and to continue after its gates. */
 export function checkRunPrerequisites(facts: EnvironmentFacts): SetupLine[] {
   return [
+    ...facts.withoutModel.map(pipeline => ({
+      what: 'Model',
+      healthy: false,
+      reason: `The pipeline ${pipeline} uses the environment's model, but the environment has none. Change the environment and choose a model under Services, or take the model out of the pipeline`,
+    })),
     ...toCheckResults('Required Secrets', [
       ...findSecretProblems(facts),
       ...findUnusedSecretKeys(facts),
@@ -89,6 +97,9 @@ function findSecretProblems(facts: EnvironmentFacts): Problem[] {
       steps.flatMap(({ step, secrets }) =>
         secrets.map(use => ({
           ...use,
+          // Creating this Secret wouldn't give the pipeline a model.
+          ...(use.name === MODEL_SECRET &&
+            facts.withoutModel.includes(pipeline) && { optional: true }),
           who: `The step ${step} of ${pipeline}`,
         })),
       ),
@@ -201,7 +212,9 @@ function findInsufficientQuotas(facts: EnvironmentFacts): Problem[] {
       const need = Math.max(0, ...steps.map(({ size }) => size[resource] ?? 0));
       const who = steps.find(({ size }) => size[resource] === need)?.who;
       const enough = Math.max(usual, 2 * (need + used));
-      return need === 0 || need <= left
+      // Argo's own container needs CPU and memory too.
+      const fits = resource === 'pods' ? need <= left : need < left;
+      return need === 0 || fits
         ? []
         : [{ resource, need, left: Math.max(0, left), who, enough }];
     });
@@ -215,7 +228,7 @@ function findInsufficientQuotas(facts: EnvironmentFacts): Problem[] {
         `${resource}: ${formatQuantity(
           resource,
           need,
-        )} needed, ${formatQuantity(resource, left)} left`,
+        )} needed${need === left ? " besides Argo's container" : ''}, ${formatQuantity(resource, left)} left`,
     );
     const hard = shortfalls.map(({ resource, enough }) => [
       resource,

@@ -1,8 +1,10 @@
 import { ANNOTATIONS } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { Terms } from '../../../core/api/callers/ApproverValidator';
 import type { Responsibility } from '../../../core/api/inventory/checkOwnersAndApprovers';
 import { isPipeline } from '../../../core/api/inventory/findPipelines';
 import { computeDefaultTerms } from '../../../core/api/inventory/Pipelines';
 import { readCatalogMetadata } from '../../../core/api/inventory/readCatalogMetadata';
+import type { TemplateLookup } from '../../../core/domain/argo/templates/resolveTemplate';
 import type { WorkflowTemplate } from '../../../core/domain/argo/types';
 import { isUserOrGroup } from '../../../core/domain/pipeline/connected/launchers';
 import { readPipelineApproval } from '../../../core/domain/pipeline/floor';
@@ -16,6 +18,30 @@ import {
   findEnvironment,
   getClusterTemplates,
 } from '../../../core/kube/templates';
+
+/** The terms that a pipeline's approvers must meet. Undefined if it asks nobody, or only a launch can tell whom. */
+export function findApproverTerms(
+  template: WorkflowTemplate,
+  settings: TermsSettings,
+  lookup: TemplateLookup,
+): Terms | undefined {
+  try {
+    const terms = computeDefaultTerms(template, settings);
+    // A target's owner joins the approvers, unless a floor limits them. Only a launch knows who that is.
+    const isOpen =
+      getTargetParameter(template) &&
+      ![settings.approvalFloor, readPipelineApproval(template).floor].some(
+        ({ approvers }) => approvers?.length,
+      );
+    const asksPeople =
+      terms?.mode !== 'Policy' &&
+      listPipelineGates(template, lookup).length > 0;
+    return asksPeople && !isOpen ? terms : undefined;
+  } catch {
+    // The pipeline's own problems say that it can't be read.
+    return undefined;
+  }
+}
 
 /** The owner and launchers of an environment, and the owners and approvers of the pipelines that run there. */
 export function listEnvironmentResponsibilities(
@@ -31,25 +57,6 @@ export function listEnvironmentResponsibilities(
   ).filter(isUserOrGroup);
   const lookup = createTemplateLookup(store, namespace);
 
-  function findTerms(template: WorkflowTemplate) {
-    try {
-      const terms = computeDefaultTerms(template, settings);
-      // A target's owner joins the approvers, unless a floor limits them. Only a launch knows who that is.
-      const isOpen =
-        getTargetParameter(template) &&
-        ![settings.approvalFloor, readPipelineApproval(template).floor].some(
-          ({ approvers }) => approvers?.length,
-        );
-      const asksPeople =
-        terms?.mode !== 'Policy' &&
-        listPipelineGates(template, lookup).length > 0;
-      return asksPeople && !isOpen ? terms : undefined;
-    } catch {
-      // The pipeline's own problems say that it can't be read.
-      return undefined;
-    }
-  }
-
   const pipelines = [
     ...store.templates.list(namespace),
     ...(getClusterTemplates(store, namespace)?.list() ?? []),
@@ -58,7 +65,7 @@ export function listEnvironmentResponsibilities(
     .flatMap((template): Responsibility[] => {
       const { name } = template.metadata;
       const own = readCatalogMetadata(template.metadata).owner;
-      const terms = findTerms(template);
+      const terms = findApproverTerms(template, settings, lookup);
       const fix = {
         advice: 'Change the pipeline, or correct the catalog',
         ...(template.kind === 'WorkflowTemplate' && {

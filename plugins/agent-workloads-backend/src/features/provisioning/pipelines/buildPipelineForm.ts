@@ -10,7 +10,7 @@ import {
   type TemplateForm,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { z } from 'zod';
-import { readParameterTypes } from '../../../core/api/inventory/readParameterTypes';
+import { readParameterTypes } from '../../../core/domain/pipeline/readParameterTypes';
 import { isExecutorPatch } from '../../../core/domain/argo/pods/executorPatch';
 import type {
   ArgoParameter,
@@ -34,7 +34,11 @@ import { describeMissingTemplate } from '../CatalogTemplates';
 import { describeFormRestrictions } from './describeFormRestrictions';
 import { formatFieldManager } from '../apply/kubeFailures';
 import { omitManualAdditions } from './omitManualAdditions';
-import { omitPlatformFields, readPlatformFields } from './omitPlatformFields';
+import {
+  omitPlatformFields,
+  PLATFORM_FIELDS,
+  readPlatformFields,
+} from './omitPlatformFields';
 import { getPipelineTemplate, readTemplateRecord } from './templateRecord';
 
 /** What the shipped skeletons wrote besides the answers, up to 0.7.0. Later pipelines record their own digests. */
@@ -116,7 +120,13 @@ export function buildPipelineForm(
         ...readPodAnnotations(fields?.spec),
       }),
   );
-  const own = omitPlatformFields(omitManualAdditions(template, platformKeys));
+  const own = omitPlatformFields(
+    omitManualAdditions(template, [
+      ...KNOWN_METADATA,
+      PLATFORM_FIELDS,
+      ...platformKeys,
+    ]),
+  );
   const { steps, questions, others } = splitPipelineSpec(own);
   const [propose, act] = ['propose', 'act'].map(
     step => steps.find(({ rest }) => rest.name === step)?.answers,

@@ -18,19 +18,18 @@ const WRITTEN_FIELDS = [
 
 /**
  * Removes the labels, annotations and spec fields that somebody added by hand. Server-side apply keeps them, so the
- * form must not announce that it overwrites them. `platformKeys` are those that the platform sets, or used to.
+ * form must not announce that it overwrites them. `writtenKeys` are those that the template or the platform sets, or used to.
  */
 export function omitManualAdditions<
   T extends WorkflowTemplate & Pick<KubeObject, 'metadata'>,
->(template: T, platformKeys: readonly string[]): T {
+>(template: T, writtenKeys: readonly string[]): T {
   const { metadata, spec } = template;
   const editors = listPipelineEditors(template);
   const edits = (metadata.managedFields ?? []).filter(({ manager = '' }) =>
     editors.includes(manager),
   );
   const isAdded = (path: string[], key: string) =>
-    ![...WRITTEN_FIELDS, ...platformKeys].includes(key) &&
-    !key.startsWith('agent-workloads.io/') &&
+    ![...WRITTEN_FIELDS, ...writtenKeys].includes(key) &&
     edits.some(({ fieldsV1 }) =>
       isRecord(
         [...path, key].reduce<unknown>(

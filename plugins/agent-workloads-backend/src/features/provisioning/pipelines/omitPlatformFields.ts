@@ -4,7 +4,7 @@ import { canonicalJson } from '../../../core/domain/digest';
 import { isRecord } from '../../../core/domain/isRecord';
 
 /** Where `templates/new-pipeline` records what it took from the platform's values, which may have changed since. */
-const PLATFORM_FIELDS = 'agent-workloads.io/platform-fields';
+export const PLATFORM_FIELDS = 'agent-workloads.io/platform-fields';
 
 const fields = z.record(z.string(), z.unknown());
 const recordSchema = z.object({ labels: fields, spec: fields });

@@ -16,6 +16,7 @@ import {
   isPlatformParameter,
   listUserParameters,
 } from '../preflightParameters';
+import { readParameterRanges } from '../parameterRanges';
 import { readPreselected } from '../preselected';
 import { error, warning, type LintFinding } from './finding';
 import { asWorkflowTemplate, type Pipeline } from './shape';
@@ -58,6 +59,11 @@ function checkDefaults(pipeline: Pipeline): LintFinding[] {
       ANNOTATIONS.preselected,
       readPreselected,
       'a JSON object of strings, such as {"max_pages":"5"}',
+    ],
+    [
+      ANNOTATIONS.parameterRanges,
+      readParameterRanges,
+      'a JSON object such as {"max_pages":{"minimum":1,"maximum":500}}',
     ],
   ] as const;
   return checks.flatMap(([annotation, read, format]) =>

@@ -8,7 +8,7 @@ import {
   listStepSecrets,
   type SecretReference,
 } from './secrets';
-import { readPipeline } from './shape';
+import { type PipelineTemplate, readPipeline } from './shape';
 
 /** What the cluster must have before a step can start. */
 export interface StepRequirements {
@@ -29,23 +29,35 @@ export function listStepRequirements(
   const steps = listReachableSteps(read.pipeline, others).map(indexed => ({
     step: indexed.template.name,
     secrets: listStepSecrets(indexed, read.pipeline),
-    size: sumStepResources(indexed),
+    size: sumStepResources(indexed, read.pipeline.spec.templateDefaults),
   }));
   return others.problems.length > 0 ? undefined : steps;
 }
 
 /** Init containers have ended before the others start. */
-function sumStepResources({
-  template,
-  path,
-}: IndexedTemplate): Record<string, number> {
+function sumStepResources(
+  { template, path }: IndexedTemplate,
+  defaults: Partial<PipelineTemplate> = {},
+): Record<string, number> {
   const steady = { ...template, initContainers: undefined };
-  const containers = listContainers({ template: steady, path });
+  const containers = listContainers({ template: steady, path }).map(
+    ({ container }) => {
+      const main = (['container', 'script'] as const).find(
+        type => template[type] === container,
+      );
+      const preset = main && defaults[main]?.resources;
+      const { limits, requests } = container.resources ?? {};
+      return {
+        limits: { ...preset?.limits, ...limits },
+        requests: { ...preset?.requests, ...requests },
+      };
+    },
+  );
   const total = (kind: 'limits' | 'requests', name: string) => {
     const sum = containers
-      .map(({ container: { resources = {} } }) =>
+      .map(resources =>
         // Without a request, Kubernetes requests the limit.
-        readQuantity(resources[kind]?.[name] ?? resources.limits?.[name] ?? ''),
+        readQuantity(resources[kind][name] ?? resources.limits[name] ?? ''),
       )
       .reduce<number>((all, quantity = 0) => all + quantity, 0);
     return Math.round(sum * 1000) / 1000;

@@ -370,6 +370,27 @@ it('refuses a value that is not in the enum', () => {
   ).toContain('ParameterNotInEnum spec.orchestration.parameters.max_pages');
 });
 
+it.each([
+  ['1', true],
+  ['500', true],
+  ['0', false],
+  ['501', false],
+  ['1.5', false],
+  ['many', false],
+  ['', false],
+])('takes %j for a whole number from 1 to 500: %s', (max_pages, isTaken) => {
+  const template = aTemplate();
+  template.metadata.annotations = {
+    ...template.metadata.annotations,
+    'agent-workloads.io/parameter-types': '{"max_pages":"integer"}',
+    'agent-workloads.io/parameter-ranges':
+      '{"max_pages":{"minimum":1,"maximum":500}}',
+  };
+  expect(check({ template, spec: orchestration({ max_pages }) })).toEqual(
+    isTaken ? [] : ['ParameterIllegal spec.orchestration.parameters.max_pages'],
+  );
+});
+
 it('takes resources where the pipeline declares them', () => {
   const parameters = [{ name: 'target_urls' }, { name: 'cpu_limit' }];
   const template = aTemplate({ spec: { arguments: { parameters } } });

@@ -3,8 +3,8 @@ import {
   type PipelineParameter,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { z } from 'zod';
-import { parseJson } from '../../domain/parseJson';
-import type { WorkflowTemplate } from '../../domain/argo/types';
+import { parseJson } from '../parseJson';
+import type { WorkflowTemplate } from '../argo/types';
 
 type ParameterType = NonNullable<PipelineParameter['type']>;
 
