@@ -65,7 +65,7 @@ export function assertUnchanged(
   throw new ConflictError(
     `Somebody ${
       form ? verb : 'removed'
-    } ${subject} after you opened the form, so nothing is changed. Select “Start over”: the form shows the difference`,
+    } ${subject} after you opened the form, so nothing is changed. Select “Start over”${basis === NEW_BASIS ? ', and choose another name' : ': the form shows the difference'}`,
   );
 }
 
