@@ -92,3 +92,10 @@ export function hasRunEnded(run: {
  * @public
  */
 export const NO_DEADLINE = '9999-12-31T00:00:00Z';
+
+/**
+ * How many minutes the deletion of a workload or an environment waits for Argo to end a run and store the logs of its
+ * steps.
+ * @public
+ */
+export const LOG_WAIT_MINUTES = 2;

@@ -5,16 +5,19 @@ import { buildEndPatch } from '../domain/run/start/buildEndPatch';
 import { isHeldBeforeStart } from '../domain/run/start/suspension';
 import { toKubeTimestamp } from '../domain/time';
 
-/** Ends a run early. Returns false if there was nothing to do. */
+/** Ends a run early. With `ownerUid`, only while that object owns it. Returns false if there was nothing to do. */
 export async function stopWorkflow(
   store: Pick<ClusterStore, 'readWorkflow' | 'patchWorkflow'>,
-  run: ObjectRef & { uid: string },
+  run: ObjectRef & { uid: string; ownerUid?: string },
   strategy: 'Stop' | 'Terminate',
   now: Date,
 ): Promise<boolean> {
   const ref = { namespace: run.namespace, name: run.name };
   const live = await store.readWorkflow(ref);
   if (!live || live.metadata.uid !== run.uid) return false;
+  const owners = live.metadata.ownerReferences ?? [];
+  if (run.ownerUid && !owners.some(({ uid }) => uid === run.ownerUid))
+    return false;
   const isHeld = isHeldBeforeStart(live);
   // A Stop must not replace a Terminate.
   const isStopping =

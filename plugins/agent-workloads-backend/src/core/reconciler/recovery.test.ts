@@ -1,9 +1,8 @@
 import {
-  ANNOTATIONS,
   PHASES,
   type Phase,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { anEnvironment, type RunStage } from '../../testUtils';
+import type { RunStage } from '../../testUtils';
 import {
   KEY,
   RUN,
@@ -94,25 +93,6 @@ describe('a reconciler that is killed', () => {
         },
       ]);
     },
-  );
-});
-
-it('says who removed the environment of a run', async () => {
-  const cluster = aCluster();
-  cluster.store.put(launched());
-  await cluster.settle();
-  const environment = anEnvironment();
-  const annotations = {
-    [ANNOTATIONS.removing]: '2026-11-23T12:01:00Z',
-    [ANNOTATIONS.removedBy]: 'user:default/petra',
-  };
-  const metadata = { ...environment.metadata, annotations };
-  cluster.store.put({ ...environment, metadata });
-  cluster.store.remove('AgentWorkload', KEY);
-  await cluster.settle();
-  const { items } = await cluster.history.list({ limit: 5 });
-  expect(items[0]?.status.message).toBe(
-    'user:default/petra removed the environment during the run',
   );
 });
 

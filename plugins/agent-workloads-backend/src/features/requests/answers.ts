@@ -297,7 +297,7 @@ function findInterruption(
       .find(stop => stop.by === by && stop.at === stopRequest?.at);
     return { stop: emergency ? describeStop(emergency) : `Stopped by ${by}` };
   }
-  if (isRunning && stopping)
+  if (isRunning && stopping && !stored?.metadata.deletionTimestamp)
     return { stop: 'Stopped by spec.shutdown of the workload' };
   if (request?.deletedBy) {
     const verb = workload.phase === 'Completed' ? 'Revoked' : 'Deleted';

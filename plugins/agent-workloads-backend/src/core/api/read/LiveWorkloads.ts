@@ -300,7 +300,10 @@ export class LiveWorkloads {
     const workload = { ...stored, spec };
     const requester = seals.getRequester(workload, attempt, read, start);
     const lineage = seals.getLineage(workload, { attempt, original }, start);
-    const stop = getStopIntent(workload, attempt, stopRequest);
+    const stopping = Boolean(
+      getStopIntent(workload, attempt, stopRequest) ??
+      metadata.deletionTimestamp,
+    );
     const connection = getConnection(store, metadata.namespace);
     const kind = getRunKind(stored, { start, workflow, connection });
     const createdAt = getRunCreationTime(stored, status);
@@ -328,12 +331,12 @@ export class LiveWorkloads {
       createdAt,
       beganAt: getAttemptBeginning({ attempt, createdAt, status }),
       attempt,
-      stopping: stop !== undefined,
+      stopping,
       spec,
       status,
       ...computeStanding(status),
       openGates: (status.gates ?? [])
-        .filter(({ state }) => state === 'Waiting' && !stop)
+        .filter(({ state }) => state === 'Waiting' && !stopping)
         .map(gate => ({ gate, trusted: seals.getTrustedGate(gate) })),
       gates: () => toGateSnapshots(status, seals),
       feedback: request?.feedback,

@@ -5,6 +5,7 @@ import type {
 import { findProposalError, INVALID_PROPOSAL } from './gates/invalidProposal';
 import { describeChangeAfterApproval } from './gates/changedEvidence';
 import { describeGateEnd } from '../gate/resolution';
+import { isEndedByDeletion } from './deletion';
 import type { ObservedWorkload } from './observed';
 import type { Problem } from '../pipeline/problem';
 import { REQUEST_LOST_MESSAGE } from '../gate/restore/lostActions';
@@ -44,7 +45,7 @@ export function findFailureReason(
           observed.workload.status?.argoWorkflow?.name ?? ''
         } was deleted during the run. It won't be restarted. Check what the run has done, and run it again`,
     );
-  if (observed.workload.metadata.deletionTimestamp && !observed.run?.ended)
+  if (isEndedByDeletion(observed))
     return problem(
       'Deleted',
       observed.removedBy

@@ -171,7 +171,8 @@ export function evaluateStopRequest(
     );
   if (isFinalPhase(workload.status?.phase))
     return settled(`Attempt ${seenAttempt} had already ended`);
-  if (workload.metadata.deletionTimestamp)
+  // The removal of an environment lets exit handlers run, which Terminate cuts short.
+  if (workload.metadata.deletionTimestamp && strategy === 'Stop')
     return settled('The run is being deleted, which ends it');
   if (stop && (stop.strategy === 'Terminate' || strategy === 'Stop'))
     return settled(

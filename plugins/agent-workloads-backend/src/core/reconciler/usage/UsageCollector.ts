@@ -6,6 +6,7 @@ import { repeat } from '../../runtime/repeat';
 import type { Service } from '../../runtime/Service';
 import { mapLimited } from '../../storage/runFiles/mapLimited';
 import { readFile } from '../../storage/runFiles/readFile';
+import { findLogWait } from '../../domain/workload/deletion';
 import { isEnding, listSteps } from './listSteps';
 import { MAX_USAGE_BYTES, parseUsage } from './parseUsage';
 import { toModelUsage, type PipelineScope } from '../../storage/usage/usage';
@@ -54,7 +55,8 @@ export class UsageCollector {
   async observe(observed: ObservedWorkload, signal: AbortSignal) {
     const { stage, stop, workload, attempt, cluster } = observed;
     // A stop must not wait for S3 or the database. The reconcile that ends the run catches up.
-    if (stage === 'ended' || (stop && !isEnding(observed))) return {};
+    const isStopping = (stop && !isEnding(observed)) || findLogWait(observed);
+    if (stage === 'ended' || isStopping) return {};
     const { store, getArtifactStore } = this.#options;
     const { namespace, uid } = workload.metadata;
     const artifacts = getArtifactStore({ cluster, namespace });

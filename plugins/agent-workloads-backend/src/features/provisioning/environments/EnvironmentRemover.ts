@@ -5,6 +5,7 @@ import {
   ENVIRONMENT_CONFIGMAP,
   KIND,
   LABELS,
+  LOG_WAIT_MINUTES,
   type EnvironmentRemoval,
   type ObjectKey,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -33,7 +34,7 @@ export interface RemovalRequest {
 
 const MAX_REPORTED_OBJECTS = 50;
 /** If archiving takes longer than this, the message explains why. */
-const SLOW_ARCHIVE_THRESHOLD_MS = 120_000;
+const SLOW_ARCHIVE_THRESHOLD_MS = (LOG_WAIT_MINUTES + 1) * 60_000;
 
 /**
  * Removes environments. Each call reads the state in the cluster, does the next step and returns what is left. The
@@ -95,7 +96,7 @@ export class EnvironmentRemover {
       : '';
     return {
       state: 'Planned',
-      message: `${warning}This would stop ${workloads} runs and move them to History, and then delete the namespace ${name} with everything in it, including its volumes`,
+      message: `${warning}This would stop ${workloads} runs, wait up to ${LOG_WAIT_MINUTES} minutes for their exit handlers and logs, move them to History, and then delete the namespace ${name} with everything in it, including its volumes`,
       remaining: limitReportedObjects([...content, toObjectKey(namespace)]),
     };
   }
@@ -143,7 +144,7 @@ export class EnvironmentRemover {
     );
   }
 
-  /** Deletes the workloads. Returns the objects that wait for the archive. */
+  /** Deletes the workloads, whose runs the controller then stops. Returns the objects that wait for the archive. */
   async #deleteWorkloads(namespace: string): Promise<KubeObject[]> {
     const { workloads, workflows } = KINDS;
     for (const { metadata } of await this.#listObjects(workloads, namespace)) {
@@ -171,7 +172,7 @@ export class EnvironmentRemover {
     );
     const message =
       slow.length === 0
-        ? 'Stopping and archiving the runs, then deleting the namespace'
+        ? `Stopping and archiving the runs, which get up to ${LOG_WAIT_MINUTES} minutes for their exit handlers and logs`
         : `Finalizers block the removal: ${slow
             .slice(0, 5)
             .map(
