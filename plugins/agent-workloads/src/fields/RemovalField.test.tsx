@@ -59,6 +59,7 @@ describe('AgentWorkloadRemoval', () => {
         'Deletes the namespace team-a and everything in it, including databases and volumes. This can’t be undone.',
         'Stops these runs, which are waiting for approval: first, second.',
         'Stops 1 active run.',
+        'Waits up to 2 minutes for their exit handlers and logs. A log that isn’t stored by then is lost.',
         'Deletes these schedules: week.',
         'Deletes these pipelines: refunds.',
         'Its S3 server is deleted.',

@@ -1,7 +1,10 @@
 import TextField from '@material-ui/core/TextField';
 import Alert from '@material-ui/lab/Alert';
 import AlertTitle from '@material-ui/lab/AlertTitle';
-import type { EnvironmentDetail } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  type EnvironmentDetail,
+  LOG_WAIT_MINUTES,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Await } from '../shared/components/Await';
 import { AccessibleTheme } from '../shared/components/AccessibleTheme';
 import { useEnvironment } from '../shared/hooks/useEnvironments';
@@ -67,6 +70,8 @@ export function listRemovalEffects(
     waiting.length > 0 &&
       t('fields.removal.waiting', { names: waiting.join(', ') }),
     running > 0 && t('fields.removal.running', { count: running }),
+    waiting.length + running > 0 &&
+      t('control.loss.removal', { minutes: String(LOG_WAIT_MINUTES) }),
     schedules.length > 0 &&
       t('fields.removal.schedules', { names: schedules.join(', ') }),
     pipelines.length > 0 &&

@@ -21,6 +21,8 @@ import {
 import { type ControlAction } from './controlActions';
 import { BulkRunAgainChecks } from './BulkRunAgainChecks';
 import { CompletedActions } from './CompletedActions';
+import { LossWarnings } from './LossWarnings';
+import { useIsCheckingDeletion } from './useDeletionLoss';
 import { RunAgainChecks } from './RunAgainChecks';
 import { useIsCheckingRunAgain } from './useRunAgainPreview';
 import { type ChangedInputs, RunInputs } from './RunInputs';
@@ -65,6 +67,7 @@ export const ControlDialog = (props: {
   const navigate = useNavigate();
   const isGateless = useIsGateless(runs);
   const isChecking = useIsCheckingRunAgain();
+  const isCheckingDeletion = useIsCheckingDeletion();
   const [outcomes, setOutcomes] = useState<readonly Outcome[]>([]);
   const [inputs, setInputs] = useState<ChangedInputs>({});
   const attempts = useSubmitAttempts<HTMLDivElement>();
@@ -159,11 +162,12 @@ export const ControlDialog = (props: {
             })
       }
       action={isOpen && !inputs.isRefused ? name : undefined}
-      disabled={isChecking}
+      disabled={isChecking || isCheckingDeletion}
       onConfirm={handleConfirm}
       onClose={onClose}
     >
       {isOpen && [...effects].map(key => <div key={key}>{t(key)}</div>)}
+      {isOpen && <LossWarnings action={action} runs={runs} getName={getName} />}
       {isOpen &&
         action === 'runAgain' &&
         keepsValues &&

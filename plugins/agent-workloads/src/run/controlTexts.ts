@@ -42,7 +42,18 @@ export const controlMessages = {
     stopBeforeStart: 'Ends the run without running any step or exit handler.',
     terminate: 'Ends the run immediately, without exit handlers.',
     delete:
-      'Removes the run from its cluster, and ends it immediately if it is still going. History keeps its attempts and files.',
+      'Removes the run from its cluster, and terminates it if it is still going. History keeps its attempts, and what Argo has stored in your bucket.',
+  },
+  loss: {
+    loading: 'Checking which logs and files would be lost…',
+    failed: 'Couldn’t check whether logs or files would be lost.',
+    limit:
+      'Only the first {{number}} runs are checked. The others may lose logs or files too.',
+    wait: 'The deletion waits up to {{minutes}} minutes for the logs of running steps. A log that isn’t stored by then is lost.',
+    removal:
+      'Waits up to {{minutes}} minutes for their exit handlers and logs. A log that isn’t stored by then is lost.',
+    killed:
+      'A step that ignores the signal to stop is killed, and its log may then be lost.',
   },
   steps: {
     CurrentTemplate:

@@ -294,7 +294,7 @@ function logNotFoundError(
     );
 
   return new NotFoundError(
-    `The pod ${podName} is gone, and Argo has stored no log of it`,
+    `This log is gone. Its pod ${podName} was deleted, and Argo stored no copy`,
   );
 }
 

@@ -7,6 +7,7 @@ import type {
 import { CompactSelect } from '../../shared/components/CompactSelect';
 import { getStepTitle } from '../../shared/format/stepTitle';
 import { type Text, useText } from '../../shared/hooks/useText';
+import { getStepState } from '../../shared/theme/tone';
 import { buildLogUrl } from './buildLogUrl';
 import { LogPanel, type LogSearchProps } from './LogPanel';
 import { ARGO_CONTAINERS, isStepActive, listContainers } from './logSteps';
@@ -74,9 +75,9 @@ export function StepLog(
         <CompactSelect
           label={t('workload.logs.try')}
           value={shown.id}
-          options={tries.map(({ id, phase }, index) => ({
-            value: id,
-            label: `${index + 1} (${t(`common.nodePhase.${phase}`)})`,
+          options={tries.map((each, index) => ({
+            value: each.id,
+            label: `${index + 1} (${t(getStepState(each).text)})`,
           }))}
           onChange={id => choose({ try: id })}
         />
@@ -104,7 +105,7 @@ export function StepLog(
       choices={choices}
       logSystemUrl={logSystemUrl}
       failure={
-        ['Failed', 'Error'].includes(shown.phase)
+        ['Failed', 'Error'].includes(shown.phase) && !shown.stopped
           ? (shown.message ?? '')
           : undefined
       }

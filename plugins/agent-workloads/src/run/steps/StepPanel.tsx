@@ -44,9 +44,6 @@ const useStyles = makeStyles(theme => ({
 /** The backend ends a gate's message with it, and only the backend reads it. */
 const SEAL = / \[resolution [0-9a-f]{16} [0-9a-f]{64}\]$/;
 
-/** What Argo says of a step that a stop interrupted. */
-const STOPPED = /(workflow shutdown|Stopped) with strategy/;
-
 /** One step with its log and details. A failure is the heading, with Retry beside it. */
 export const StepPanel = (props: {
   workload: WorkloadDetail;
@@ -73,7 +70,7 @@ export const StepPanel = (props: {
   const title = getStepTitle(step);
   const hasEndedRun = listRunFailures(view).includes(props.step);
   const hasFailed = !isGate(step) && ['Failed', 'Error'].includes(step.phase);
-  const wasStopped = hasFailed && STOPPED.test(step.message ?? '');
+  const wasStopped = !isGate(step) && step.stopped;
   const failure = hasEndedRun ? findFailure(view, step) : undefined;
   const messages = [
     step.blocked ? (
@@ -99,7 +96,7 @@ export const StepPanel = (props: {
   return (
     <Section
       title={
-        hasFailed
+        hasFailed || wasStopped
           ? t(`workload.failure.${wasStopped ? 'stopped' : 'title'}`, {
               step: title,
             })

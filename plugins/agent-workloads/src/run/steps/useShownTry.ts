@@ -9,13 +9,14 @@ export function useShownTry(step: NodeView): NodeView {
     .find(({ id }) => id === params.get('try'));
   // As for the log, a try counts only while its step is selected.
   if (!earlier || params.get('node') !== step.id) return step;
-  const { phase, startedAt, finishedAt, message, podName } = earlier;
+  const { phase, startedAt, finishedAt, message, stopped, podName } = earlier;
   return {
     ...step,
     phase,
     startedAt,
     finishedAt,
     message,
+    stopped,
     pod: step.pod && podName ? { ...step.pod, name: podName } : undefined,
     // These describe the last try.
     blocked: undefined,

@@ -13,6 +13,7 @@ import { PlainState } from './PlainState';
 import { StepDuration } from './StepDuration';
 import { useRowStyles, visuallyHidden } from './stepRows';
 import { Elapsed } from '../../shared/components/Times';
+import { getStepState } from '../../shared/theme/tone';
 import { toneColor } from '../../shared/theme/toneColors';
 import { useText } from '../../shared/hooks/useText';
 import { getStepTitle } from '../../shared/format/stepTitle';
@@ -135,9 +136,9 @@ function Tries({ tries }: { tries: NonNullable<NodeView['tries']> }) {
     <details className={classes.tries}>
       <summary>{t('workload.timeline.tries', { count: tries.length })}</summary>
       <ol className={classes.list}>
-        {tries.map(({ id, phase, startedAt, finishedAt }) => (
+        {tries.map(({ id, startedAt, finishedAt, ...state }) => (
           <li key={id}>
-            {t(`common.nodePhase.${phase}`)},{' '}
+            {t(getStepState(state).text)},{' '}
             <Elapsed from={startedAt} to={finishedAt} />
           </li>
         ))}

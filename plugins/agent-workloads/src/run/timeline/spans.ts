@@ -84,7 +84,7 @@ function listTries(step: NodeView): Array<Times & { id: string; tone: Tone }> {
     ? tries.map((each, i) => ({
         ...each,
         tone: getStepState({
-          phase: each.phase,
+          ...each,
           blocked: i === tries.length - 1 ? blocked : undefined,
         }).tone,
       }))

@@ -9,6 +9,10 @@ describe('getStepState', () => {
   });
 
   it('leaves a step, and a gate that waits, with their own state', () => {
+    expect(getStepState({ phase: 'Failed', stopped: true })).toEqual({
+      tone: 'stopped',
+      text: 'common.state.Stopped',
+    });
     expect(getStepState({ phase: 'Failed' })).toMatchObject({
       text: 'common.nodePhase.Failed',
     });

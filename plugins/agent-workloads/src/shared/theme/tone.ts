@@ -110,12 +110,13 @@ export type StepState = {
   text:
     | 'common.state.Blocked'
     | 'common.state.Retrying'
+    | 'common.state.Stopped'
     | `common.gateState.${GateState}`
     | `common.nodePhase.${NodePhase}`;
 };
 
 export function getStepState(
-  step: Pick<NodeView, 'phase' | 'blocked' | 'tries' | 'suspend'>,
+  step: Pick<NodeView, 'phase' | 'blocked' | 'tries' | 'suspend' | 'stopped'>,
   gate?: GateState,
 ): StepState {
   const { phase, blocked } = step;
@@ -125,8 +126,11 @@ export function getStepState(
   // The waiting tone means that a person is needed.
   if (phase === 'Waiting' && step.suspend?.isGate === false)
     return { tone: 'running', text: 'common.nodePhase.Waiting' };
-  return gate && gate !== 'Waiting'
-    ? { tone: GATE_TONES[gate], text: `common.gateState.${gate}` }
+  if (gate && gate !== 'Waiting')
+    return { tone: GATE_TONES[gate], text: `common.gateState.${gate}` };
+  // Argo calls it failed, or even succeeded if it exited with 0.
+  return step.stopped
+    ? { tone: 'stopped', text: 'common.state.Stopped' }
     : { tone: NODE_TONES[phase], text: `common.nodePhase.${phase}` };
 }
 

@@ -37,7 +37,7 @@ export async function deleteWorkload(
     if (!isFreed) throw error;
     return {
       changed: true,
-      message: `The name ${ref.name} is free again. The run's attempts and files stay in History`,
+      message: `The name ${ref.name} is free again. The run stays in History`,
     };
   }
   const { store, stored } = found;
@@ -51,8 +51,7 @@ export async function deleteWorkload(
   // Distinguishes this from a cleanup, which leaves the answer of a finished request unchanged.
   if (isRequestId(ref.name))
     await revokeApprovals(context, [{ ...ref, uid }], caller.by);
-  const message =
-    'The run is being deleted. Its attempts and files stay in History';
+  const message = 'The run is being deleted. It stays in History';
   return { changed: true, message };
 }
 

@@ -69,6 +69,8 @@ import {
   type ArtifactGC,
   readArtifactGC,
 } from '../../domain/argo/readArtifactGC';
+import { describeDeletionLoss } from '../../domain/run/describeDeletionLoss';
+import { endUnfinished } from '../../domain/run/stoppedSteps';
 import type { MessageSource } from '../../domain/workload/messageKinds';
 import { findReplacedSteps } from './findReplacedSteps';
 import { omitReplacedFiles } from './omitReplacedFiles';
@@ -118,6 +120,8 @@ export interface AttemptSnapshot {
   previewNextSteps?(request: PreviewRequest): NextSteps;
   /** Set while Argo has the Workflow. What waiting at a gate means for other runs, and for its files. */
   describeWait?(nodeId: string): { locks: string[]; artifactGC?: ArtifactGC };
+  /** Set while Argo has the Workflow, and deleting the workload would delete that. */
+  describeDeletionLoss?(): string[];
   /** Set while Argo has the Workflow. The IDs of the gates that a retry's start gate stands for. */
   listPassedGates?(nodeId: string): string[];
   /** Lazy, because few callers need the gates and verifying their seals is expensive. */
@@ -224,16 +228,6 @@ function toAttemptSummary(summary: AttemptSummary): AttemptSummary {
   };
 }
 
-/** Argo does not finish the steps of a run that was deleted. */
-function withFinishTime(
-  node: NodeView,
-  { finishedAt }: AttemptRecord,
-): NodeView {
-  if (!finishedAt || !node.startedAt || node.finishedAt) return node;
-  const wasInterrupted = node.type === 'Pod' && node.phase === 'Running';
-  return { ...node, finishedAt, ...(wasInterrupted && { phase: 'Failed' }) };
-}
-
 function buildLiveAttempt(
   live: LiveWorkload,
   workflow: Workflow,
@@ -259,6 +253,7 @@ function buildLiveAttempt(
     gates: status?.gates,
     pauses: record?.pauses,
   });
+  const bucket = getRunBucket({ kind, connection, environment });
   // Argo's own message names a failed step only by its node ID.
   const message = status?.phase === 'Failed' ? status.message : run.message;
   return {
@@ -288,9 +283,7 @@ function buildLiveAttempt(
     },
     podNameFormat: workflow.metadata.annotations?.[POD_NAME_FORMAT_ANNOTATION],
     files: {
-      bucket: run.request
-        ? REQUEST_BUCKET
-        : getRunBucket({ kind, connection, environment }),
+      bucket: run.request ? REQUEST_BUCKET : bucket,
       prefix,
       artifacts: run.artifacts,
       request: run.request,
@@ -319,6 +312,13 @@ function buildLiveAttempt(
       }),
     previewNextSteps: gate =>
       previewNextSteps(workflow, run.nodes, { ...gate, connection }),
+    ...(kind.isLaunched && {
+      describeDeletionLoss: () =>
+        describeDeletionLoss(workflow, run.graph, {
+          bucket,
+          artifacts: run.artifacts,
+        }),
+    }),
     listPassedGates: nodeId => listPassedGates(run, nodeId),
     describeWait: nodeId => ({
       locks: run.locks.holding,
@@ -357,7 +357,9 @@ function buildArchivedAttempt(
       ...(record.hasLostDetails && { detailsLost: true }),
       nodes: record.nodes
         .filter(node => !record.hasLostDetails || node.finishedAt)
-        .map(node => withFinishTime(node, record)),
+        .map(node =>
+          record.finishedAt ? endUnfinished(node, record.finishedAt) : node,
+        ),
       ...(record.ended && toFailuresField(record.nodes, record.endedBy ?? [])),
     },
     files: workflow && {

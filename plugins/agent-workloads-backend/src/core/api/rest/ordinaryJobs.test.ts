@@ -106,7 +106,10 @@ beforeEach(async () => {
           templateName: 'dump',
           phase: 'Succeeded',
           inputs: toList({ token: PASSED_ON }),
-          outputs: toList({ size: '12 GB', 'admin-password': 'swordfish' }),
+          outputs: {
+            ...toList({ size: '12 GB', 'admin-password': 'swordfish' }),
+            exitCode: '0',
+          },
         },
       },
     },
@@ -122,6 +125,13 @@ it('keeps the masked outputs after Argo has deleted the Workflow', async () => {
     archived: true,
     outputs: toList({ size: '12 GB', 'admin-password': '***' }),
   });
+});
+
+it('says that deleting the run loses a log that only its pod has', async () => {
+  const path = '/workloads/embedded/demo/nightly/attempts/1';
+  expect((await call('get', path)).body.dataLoss).toEqual([
+    expect.stringContaining("The log of 1 step won't be in History"),
+  ]);
 });
 
 it('gives rows their masked values, if asked and permitted', async () => {

@@ -1,5 +1,6 @@
 import type { AttemptView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { maskRunMessage } from '../../domain/run/masking/RunMessage';
+import { markStopped } from '../../domain/run/stoppedSteps';
 import { readStatusMessage } from '../../domain/workload/messageKinds';
 import type { WorkloadRef } from '../permissions/resource';
 import type { CallContext } from '../callers/CallerResolver';
@@ -21,8 +22,11 @@ export async function getAttemptView(
   ref: WorkloadRef & { attempt: number },
 ): Promise<AttemptView> {
   const snapshot = await loadAttempt(context, ref);
+  const dataLoss = snapshot.describeDeletionLoss?.() ?? [];
   const view: AttemptView = {
     ...snapshot.view,
+    nodes: snapshot.view.nodes.map(markStopped),
+    ...(dataLoss.length > 0 && { dataLoss }),
     ...(snapshot.hasPipelineChanged?.() && { pipelineChanged: true }),
   };
   if (isConnectedAttempt(context, snapshot)) {

@@ -16,8 +16,9 @@ const EFFECTS: ReadonlyArray<StepFailure['effect']> = [
   'Recovered',
 ];
 
-export const wasInterrupted = ({ message = '' }: NodeView): boolean =>
-  STOPPED.test(message);
+export const wasInterrupted = ({
+  message = '',
+}: Pick<NodeView, 'message'>): boolean => STOPPED.test(message);
 
 /** The failed steps among `nodeIds`, the last to fail first. Without `nodeIds`, all failed steps. */
 export function listFailedSteps(

@@ -27,6 +27,14 @@ it.each([
   expect(await setUp(endpoint).read()).toEqual([expect.stringContaining(text)]);
 });
 
+it('says that the logs go if there is no bucket', async () => {
+  const { objects, read } = setUp('');
+  objects.put({ ...anEnvironment(), data: {} });
+  expect(await read()).toEqual([
+    'It has no bucket, so the logs of its runs are deleted.',
+  ]);
+});
+
 it('names services that only other environments still use', async () => {
   const { store, read } = setUp(
     'https://s3.example',

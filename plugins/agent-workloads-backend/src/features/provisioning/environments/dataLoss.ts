@@ -102,8 +102,8 @@ function describeBucket(
   { bucket, s3_endpoint: endpoint }: Record<string, unknown>,
   namespace: string,
   hasStorage: boolean,
-): string | false {
-  if (!bucket) return false;
+): string {
+  if (!bucket) return 'It has no bucket, so the logs of its runs are deleted.';
   if (typeof endpoint !== 'string' || !parseHostname(endpoint))
     return `It's unknown where the bucket ${bucket} is, so its files may be deleted.`;
   if (
