@@ -5,7 +5,7 @@ export const spec = {
   "info": {
     "title": "agent-workloads",
     "version": "1",
-    "description": "Launch agent workloads, follow their runs, and request or give approvals. The routes are served by the Backstage\nbackend under `/api/agent-workloads`.\n\nA **workload** is a task that runs a **pipeline** (an Argo WorkflowTemplate) in an **environment** (a prepared\nKubernetes namespace). Each execution is an **attempt**, also called a run. At a **gate**, the run waits until a\n**policy** or approvers decide on the agent's **proposal**, which is a list of **actions**.\n\nAn operation needs the permission that it names, and a role in the namespace: its owner, a launcher, an approver\nof the run, an operator or an administrator. Others see only the titles, states and steps of connected\nnamespaces. A service has the roles that list its token's subject.\n\nUsers, groups and components are identified by Backstage entity refs, such as `user:default/ada`.\n",
+    "description": "Launch agent workloads, follow their runs, and request or give approvals. The routes are served by the Backstage\nbackend under `/api/agent-workloads`.\n\nA **workload** is a task that runs a **pipeline** (an Argo WorkflowTemplate) in an **environment** (a prepared\nKubernetes namespace). Each execution is an **attempt**, also called a run. At a **gate**, the run waits until a\n**policy** or approvers decide on the agent's **proposal**, which is a list of **actions**.\n\nAn operation needs the permission that it names, and a role in the namespace: its owner, a launcher, an approver\nof the run, an operator or an administrator. Others see only the titles, states and steps of connected\nnamespaces. A service has the roles that list its token's subject.\n\nUsers, groups and components are identified by Backstage entity refs, such as `user:default/ada`.\n\nA user's write can have a unique `Write-Id` header. For an hour, the same request with the same ID gets the first\nresponse again. The pages use that after a lost response.\n",
     "license": {
       "name": "Apache-2.0",
       "url": "http://www.apache.org/licenses/LICENSE-2.0.html"
@@ -9109,6 +9109,10 @@ export const spec = {
           "schedule": {
             "type": "string",
             "description": "The name of the schedule that launched the workload, if any."
+          },
+          "isRunNow": {
+            "type": "boolean",
+            "description": "True if somebody ran that schedule now, outside its times."
           },
           "scheduledTime": {
             "type": "string",

@@ -15,6 +15,9 @@ info:
     namespaces. A service has the roles that list its token's subject.
 
     Users, groups and components are identified by Backstage entity refs, such as `user:default/ada`.
+
+    A user's write can have a unique `Write-Id` header. For an hour, the same request with the same ID gets the first
+    response again. The pages use that after a lost response.
   license: { name: Apache-2.0, url: 'http://www.apache.org/licenses/LICENSE-2.0.html' }
 servers: [{ url: / }]
 security: [{ BackstageToken: [] }]
@@ -2406,6 +2409,7 @@ components:
         target: { type: string, description: The ref of the catalog entity that the run works on. }
         batch: { type: string, description: 'The ID of the batch that launched the workload, if any.' }
         schedule: { type: string, description: 'The name of the schedule that launched the workload, if any.' }
+        isRunNow: { type: boolean, description: 'True if somebody ran that schedule now, outside its times.' }
         scheduledTime: { type: string, format: date-time, description: "The time that the run is for, if a schedule launched it, or its Workflow has Argo's annotation `workflows.argoproj.io/scheduled-time`." }
         timeZone: { type: string, description: "The time zone that the run's schedule or CronWorkflow had, in which pages show `scheduledTime`. If it is absent, they use UTC." }
         parameters: { type: array, items: { $ref: '#/components/schemas/Parameter' }, description: 'Up to 64 values that the attempt runs with, with secrets masked. Those that are empty, longer than 1,000 characters or read from a ConfigMap are omitted. Only in a list with `withParameters`, in a connected namespace, and with the permission `agentworkload.artifact.read`.' }

@@ -2950,6 +2950,8 @@ export interface components {
             batch?: string;
             /** @description The name of the schedule that launched the workload, if any. */
             schedule?: string;
+            /** @description True if somebody ran that schedule now, outside its times. */
+            isRunNow?: boolean;
             /**
              * Format: date-time
              * @description The time that the run is for, if a schedule launched it, or its Workflow has Argo's annotation `workflows.argoproj.io/scheduled-time`.

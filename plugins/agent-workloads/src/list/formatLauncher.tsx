@@ -17,7 +17,9 @@ export function formatLauncher(
   if (!requester) return undefined;
   const person = <EntityLink entityRef={requester} />;
   // A schedule starts only the first attempt.
-  return schedule && attempt === 1 ? t('list.scheduled', { person }) : person;
+  return schedule && !run.isRunNow && attempt === 1
+    ? t('list.scheduled', { person })
+    : person;
 }
 
 /** Who or what started an outside run, according to Argo. */

@@ -27,6 +27,7 @@ export const workloadMessages = {
     attemptOf: 'Attempt {{attempt}} ({{state}})',
     batch: 'part of a batch',
     scheduled: 'on a schedule',
+    runNow: 'outside its schedule',
     asks: '{{person}} asks',
     started: 'started {{ago}}',
     startedBy: 'started {{ago}} by {{person}}',

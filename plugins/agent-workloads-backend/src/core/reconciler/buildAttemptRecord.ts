@@ -10,7 +10,10 @@ import { getRunScope } from '../domain/run/scope';
 import type { AttemptRecord } from '../storage/history/History';
 import { listAttemptAuthors } from '../domain/gate/authors';
 import { withArchivedGates } from '../domain/gate/gateWindow';
-import { findScheduledTime } from '../domain/workload/findScheduledTime';
+import {
+  findScheduledTime,
+  readRunNow,
+} from '../domain/workload/findScheduledTime';
 import { getRunBucket } from '../domain/workload/getRunBucket';
 import { describeConnectionChange } from '../domain/run/runKind';
 import {
@@ -72,6 +75,7 @@ export function buildAttemptRecord(
     searchTitle: observed.run?.readSearchTitle() ?? previous?.searchTitle,
     batch: metadata.labels?.[LABELS.batch],
     schedule: metadata.labels?.[LABELS.schedule],
+    ...readRunNow(metadata),
     scheduledTime: findScheduledTime(
       observed.workload,
       previous?.scheduledTime ?? observed.run?.scheduledTime,

@@ -567,7 +567,7 @@ describe('POST /schedules/…/runs', () => {
         .post(`${NIGHTLY}/runs`)
         .set('Authorization', as(user))
         .send({ generation });
-    await send('grace').expect(201);
+    expect((await send('grace').expect(201)).body.isRunNow).toBe(true);
     const refused = [await runNow('another-click'), await send('ada')];
     await request(api.server)
       .patch(NIGHTLY)

@@ -17,7 +17,10 @@ import {
 import { getTargetRef } from '../../domain/pipeline/target';
 import { applyRunChanges, type RunSpec } from '../../domain/workload/spec';
 import { readScheduledTime } from '../../domain/argo/scheduledTime';
-import { findScheduledTime } from '../../domain/workload/findScheduledTime';
+import {
+  findScheduledTime,
+  readRunNow,
+} from '../../domain/workload/findScheduledTime';
 import { getStopIntent } from '../../domain/workload/stop';
 import { getAttemptBeginning } from '../../domain/workload/getAttemptBeginning';
 import { computeStanding } from '../../domain/workload/standing';
@@ -348,6 +351,7 @@ export class LiveWorkloads {
       lineage,
       authors: listAttemptAuthors(stored, lineage),
       schedule: metadata.labels?.[LABELS.schedule],
+      ...readRunNow(metadata),
       scheduledTime: findScheduledTime(
         stored,
         recorded && readScheduledTime(recorded.metadata),

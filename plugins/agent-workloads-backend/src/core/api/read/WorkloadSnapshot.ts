@@ -49,6 +49,7 @@ export interface WorkloadSnapshot {
   /** Of a live workload. Decisions add those of `findAuthors`. */
   authors?: readonly string[];
   schedule?: string;
+  isRunNow?: true;
   /** The time that the run is for, in UTC. */
   scheduledTime?: string;
   /** Of its CronWorkflow or schedule. */
@@ -121,6 +122,7 @@ export function toArchivedSnapshot(
     target: () => record.target,
     batch: record.batch,
     schedule: record.schedule,
+    isRunNow: record.isRunNow,
     scheduledTime: record.scheduledTime,
     timeZone: record.timeZone,
     trigger: record.trigger,

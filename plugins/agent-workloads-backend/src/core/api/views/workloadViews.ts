@@ -81,6 +81,7 @@ export function toWorkloadSummary(
     target: snapshot.target?.(),
     batch: snapshot.batch,
     schedule: snapshot.schedule,
+    isRunNow: snapshot.isRunNow,
     scheduledTime: snapshot.scheduledTime,
     timeZone: snapshot.timeZone,
     connection: snapshot.kind.usesConnection

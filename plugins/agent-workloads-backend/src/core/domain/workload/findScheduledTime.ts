@@ -1,4 +1,5 @@
 import {
+  ANNOTATIONS,
   LABELS,
   type AgentWorkload,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -22,4 +23,14 @@ export function findScheduledTime(
     ? readScheduledTime(workload.metadata)
     : undefined;
   return copy ?? ofWorkflow;
+}
+
+/** Set if somebody ran a schedule now. Only such a run of a schedule has the ID of a launch. */
+export function readRunNow({
+  labels,
+  annotations,
+}: AgentWorkload['metadata']): { isRunNow?: true } {
+  return labels?.[LABELS.schedule] && annotations?.[ANNOTATIONS.launchId]
+    ? { isRunNow: true }
+    : {};
 }

@@ -50,6 +50,8 @@ export interface AttemptRecord extends AttemptKey {
   batch?: string;
   /** Name of the schedule that launched it. Absent in old rows. */
   schedule?: string;
+  /** Set if somebody ran that schedule now. Absent in old rows. */
+  isRunNow?: true;
   /** The time that the run is for, in UTC. Absent unless a CronWorkflow or schedule started it, and in old rows. */
   scheduledTime?: string;
   /** Of its CronWorkflow or schedule. Absent if unknown. */
