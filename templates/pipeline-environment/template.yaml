@@ -112,6 +112,7 @@ spec:
         - platformValues
         - teamValues
         - unattended
+        - review
         - '*'
         - basis
         - summary
