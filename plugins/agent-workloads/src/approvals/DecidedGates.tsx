@@ -13,12 +13,15 @@ import {
   updateFilters,
   hasActiveFilters,
   type ListFilters,
+  OUTCOMES,
 } from '../list/listFilters';
 import { Await } from '../shared/components/Await';
 import { ControlBar } from '../shared/components/ControlBar';
 import { EmptyState } from '../shared/components/EmptyState';
 import { Pager } from '../shared/components/Pager';
-import { GateStateLabel, StateLabel } from '../shared/components/PhaseLabel';
+import { PeoplePicker } from '../shared/components/PeoplePicker';
+import { GateStateLabel } from '../shared/components/PhaseLabel';
+import { ValuePicker } from '../shared/components/ValuePicker';
 import { FacetFilters } from '../list/FacetFilters';
 import { SearchField } from '../shared/components/SearchField';
 import { RefText } from '../shared/components/RefText';
@@ -35,6 +38,7 @@ type Props = {
   onChange(filters: ListFilters, how?: { replace: boolean }): void;
 };
 
+const USERS = [{ kind: 'User' }];
 const FILTERS = ['pipeline', 'namespace', 'cluster'] as const;
 
 /** What the included and generated pipelines call their only gate. */
@@ -43,11 +47,13 @@ const GENERIC_GATE_NAMES = ['gate', 'suspend-gate'];
 const useStyles = makeStyles({
   search: { flex: '1 1 240px', maxWidth: 480, '& > *': { width: '100%' } },
   field: { flex: '1 1 140px', maxWidth: 220 },
+  person: { flex: '1 1 200px', maxWidth: 280 },
 });
 
 /** The rows of the list of runs, with each gate's outcome in place of the run's state. */
 function Decisions(props: { gates: readonly DecidedGate[]; search: string }) {
-  const { gates, search } = props;
+  const { search } = props;
+  const gates = props.gates.map(withGateValues);
   const t = useText();
   const links = useLinks();
   const values = findRowValues(
@@ -58,7 +64,17 @@ function Decisions(props: { gates: readonly DecidedGate[]; search: string }) {
   return (
     <DividedList inset aria-label={t('approvals.view.decided')}>
       {gates.map(gate => {
-        const { run, attempt, nodeId, target, nothingProposed, answers } = gate;
+        const { run, attempt, nodeId, requester, answers } = gate;
+        const state = gate.standing ?? gate.outcome;
+        const hasOtherAttempts =
+          attempt > 1 ||
+          state === 'SentBack' ||
+          gates.some(
+            other =>
+              other.uid === gate.uid &&
+              other.name === gate.name &&
+              other.attempt > 1,
+          );
         const by = t(
           gate.isBypassed ? 'approvals.rejectedBy' : 'approvals.by',
           {
@@ -67,31 +83,31 @@ function Decisions(props: { gates: readonly DecidedGate[]; search: string }) {
         );
         return (
           <ListRowFrame
-            key={`${gate.at}/${nodeId}`}
-            end={
-              nothingProposed ? (
-                <StateLabel
-                  run={{ state: 'Completed', standing: 'NothingFound', target }}
-                />
-              ) : (
-                <GateStateLabel
-                  state={gate.isBypassed ? 'Bypassed' : gate.outcome}
-                />
-              )
-            }
+            key={[gate.uid, attempt, nodeId, gate.at].join('/')}
+            end={<GateStateLabel state={state} />}
           >
             <RunLines
               run={toRowRun(gate)}
               to={links.workload(gate, 'gate', { attempt, gate: nodeId })}
               values={run && values.get(run)}
-              facts={[formatGateName(t, gate), getId(toRowRun(gate))]}
+              facts={[
+                formatGateName(t, gate),
+                hasOtherAttempts &&
+                  t('approvals.attempt', { attempt: String(attempt) }),
+                requester && (
+                  <RefText
+                    text={t('approvals.requestedBy', { person: requester })}
+                  />
+                ),
+                getId(toRowRun(gate)),
+              ]}
               note={
                 <RowFacts
                   items={[
                     answers && (
                       <strong>{toHeadline(formatAnswers(t, answers))}</strong>
                     ),
-                    !nothingProposed && gate.by.length > 0 && (
+                    state !== 'NothingProposed' && gate.by.length > 0 && (
                       <RefText text={by} />
                     ),
                     <RelativeTime at={gate.at} short />,
@@ -104,6 +120,16 @@ function Decisions(props: { gates: readonly DecidedGate[]; search: string }) {
       })}
     </DividedList>
   );
+}
+
+/** The values of a gate come first, and override those of its run. */
+function withGateValues(gate: DecidedGate): DecidedGate {
+  const { run, parameters: own } = gate;
+  if (!run || !own) return gate;
+  const inherited = run.parameters?.filter(({ name }) =>
+    own.every(each => each.name !== name),
+  );
+  return { ...gate, run: { ...run, parameters: own.concat(inherited ?? []) } };
 }
 
 /** A decision can outlive its run. */
@@ -142,6 +168,26 @@ export const DecidedGates = (props: Props) => {
             label={t('list.filter.text')}
             value={filters.text}
             onChange={setText}
+          />
+        </div>
+        <ValuePicker
+          className={classes.field}
+          label={t('approvals.filter.outcome')}
+          value={filters.outcome}
+          options={OUTCOMES.map(value => ({
+            value,
+            label: t(`common.gateState.${value}`),
+          }))}
+          onChange={value =>
+            change({ outcome: OUTCOMES.find(each => each === value) })
+          }
+        />
+        <div className={classes.person}>
+          <PeoplePicker
+            label={t('approvals.filter.by')}
+            filter={USERS}
+            value={filters.by ? [filters.by] : []}
+            onChange={refs => change({ by: refs.at(-1) })}
           />
         </div>
         <FacetFilters

@@ -59,7 +59,7 @@ export const GateSummary = (props: {
         <p>
           {props.showsState && (
             <>
-              <GateStateLabel state={gate.state} />{' '}
+              <GateStateLabel state={gate.standing ?? gate.state} />{' '}
             </>
           )}
           <QuotingText text={formatGateEnd(gate)} />{' '}

@@ -21,7 +21,10 @@ export const insightMessages = {
     autoApproved: 'Auto-approved',
     approved: 'Approved',
     answered: 'Answered',
-    changed: 'Changed',
+    changed: 'Approved with changes',
+    nothingApproved: 'No action approved',
+    sentBack: 'Sent back',
+    revoked: 'Revoked',
     rejected: 'Rejected',
     rejectedByPolicy: 'Rejected by policy',
     expired: 'Expired',
@@ -30,7 +33,7 @@ export const insightMessages = {
     medianSeconds: 'Median time to decide',
   },
   legend:
-    'Approved, Changed and Rejected count people’s decisions. Changed means that they edited or excluded an action, or sent the run back. A run with nothing to do isn’t an auto-approval.',
+    'Approved and Rejected count people’s decisions. A revoked approval also counts as the approval that it was. A run with nothing to do isn’t an auto-approval.',
   merged: 'Pull requests merged: {{number}}',
   mergedAtLeast:
     'Pull requests merged: {{number}}. The state of {{unknown}} more is unknown.',

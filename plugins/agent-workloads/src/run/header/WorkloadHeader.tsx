@@ -87,7 +87,14 @@ export const WorkloadHeader = (props: Props) => {
       }
     >
       <ButtonRow style={{ marginTop: 6 }}>
-        <StateLabel run={{ ...attempt, target: workload.target, wait }} />
+        <StateLabel
+          run={{
+            ...attempt,
+            gateOutcome: attempt.gateOutcome ?? props.record?.gateOutcome,
+            target: workload.target,
+            wait,
+          }}
+        />
         <RunFacts
           {...props}
           namesPipeline={
@@ -212,9 +219,7 @@ function RunFacts(props: Props & { namesPipeline: boolean }) {
     ) : (
       startedAt && started
     ),
-    ...(record && !record.revocation
-      ? listApprovers(t, record.gateHistory)
-      : []),
+    ...listApprovers(t, record?.gateHistory ?? []),
     finishedAt &&
       t('workload.meta.took', {
         duration: <Elapsed from={startedAt} to={finishedAt} />,

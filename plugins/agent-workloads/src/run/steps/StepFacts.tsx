@@ -3,7 +3,7 @@ import { Link } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
 import Typography from '@material-ui/core/Typography';
 import type {
-  GateState,
+  ShownGateState,
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getArtifactKey } from '../../files/artifacts';
@@ -55,7 +55,7 @@ type Row = { name: string; content: ReactNode };
 
 /** When and where a step ran, with which values, and what came out. */
 export const StepFacts = (
-  props: Props & { gate?: GateState; isEarlierTry: boolean },
+  props: Props & { gate?: ShownGateState; isEarlierTry: boolean },
 ) => {
   const { step, gate } = props;
   const t = useText();

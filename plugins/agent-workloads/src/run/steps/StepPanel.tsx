@@ -3,7 +3,7 @@ import Button from '@material-ui/core/Button';
 import { makeStyles, useTheme } from '@material-ui/core/styles';
 import type {
   AttemptView,
-  GateState,
+  ShownGateState,
   NodeView,
   WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -50,7 +50,7 @@ export const StepPanel = (props: {
   view: AttemptView;
   step: NodeView;
   /** State of the gate, if the step is one. */
-  gate?: GateState;
+  gate?: ShownGateState;
   /** Set if the page would follow the run without this selection. */
   onFollow?(): void;
   /** The log. */

@@ -1,7 +1,7 @@
 import type { ButtonHTMLAttributes, ReactNode } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
 import type {
-  GateState,
+  ShownGateState,
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { StepStateIcon } from './StepStateIcon';
@@ -60,7 +60,7 @@ export const StepRow = (
     name: string;
     /** The step whose state the row shows. */
     step: NodeView;
-    gate?: GateState;
+    gate?: ShownGateState;
     aside: ReactNode;
     /** Below the name. */
     note?: ReactNode;

@@ -1,6 +1,6 @@
 import { useTheme } from '@material-ui/core/styles';
 import type {
-  GateState,
+  ShownGateState,
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { ToneIcon } from '../../shared/components/ToneIcon';
@@ -12,7 +12,7 @@ import { visuallyHidden } from '../timeline/stepRows';
 /** A step's state as an icon. Screen readers and a tooltip name it. */
 export const StepStateIcon = (props: {
   step: NodeView;
-  gate?: GateState;
+  gate?: ShownGateState;
   className: string;
 }) => {
   const t = useText();

@@ -1,11 +1,11 @@
 import type {
-  GateState,
+  ShownGateState,
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getStepState, type StepTone } from '../../shared/theme/tone';
 
 /** States of gates, by node id. */
-export type GateStates = ReadonlyMap<string, GateState>;
+export type GateStates = ReadonlyMap<string, ShownGateState>;
 
 /** The most urgent first. */
 const URGENCY: readonly StepTone[] = [

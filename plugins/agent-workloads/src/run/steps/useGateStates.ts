@@ -10,7 +10,8 @@ export function useGateStates(
 ): GateStates {
   const gates = useWorkloadAtAttempt(workload, attempt).data?.gateHistory;
   return useMemo(
-    () => new Map(gates?.map(({ nodeId, state }) => [nodeId, state])),
+    () =>
+      new Map(gates?.map(gate => [gate.nodeId, gate.standing ?? gate.state])),
     [gates],
   );
 }

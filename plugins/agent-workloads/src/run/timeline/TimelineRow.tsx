@@ -2,7 +2,7 @@ import { type CSSProperties, memo } from 'react';
 import { makeStyles, useTheme } from '@material-ui/core/styles';
 import { Link } from 'react-router-dom';
 import type {
-  GateState,
+  ShownGateState,
   NodeView,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
@@ -55,7 +55,7 @@ export const TimelineRow = memo(
     /** What the axis leaves out. */
     cuts: readonly Cut[];
     /** State of the gate, if the step is one. */
-    gate?: GateState;
+    gate?: ShownGateState;
     answers?: string;
     /** The page with the details of the step. */
     to: string;

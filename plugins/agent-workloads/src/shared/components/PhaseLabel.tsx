@@ -1,6 +1,6 @@
 import type {
-  GateState,
   NodeView,
+  ShownGateState,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   getStateText,
@@ -23,14 +23,14 @@ export const StateLabel = ({ run }: { run: RunStatus }) => {
 /** State of a step. For a gate, the state of the gate. */
 export const StepStateLabel = (props: {
   step: Pick<NodeView, 'phase' | 'blocked' | 'tries'>;
-  gate?: GateState;
+  gate?: ShownGateState;
 }) => {
   const t = useText();
   const state = getStepState(props.step, props.gate);
   return <StatusLabel tone={state.tone}>{t(state.text)}</StatusLabel>;
 };
 
-export const GateStateLabel = ({ state }: { state: GateState }) => {
+export const GateStateLabel = ({ state }: { state: ShownGateState }) => {
   const t = useText();
   return (
     <StatusLabel tone={getGateTone(state)}>

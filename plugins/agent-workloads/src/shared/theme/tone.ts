@@ -1,8 +1,9 @@
 import {
   failedTries,
-  type GateState,
+  type GateOutcome,
   type NodeView,
   SHOWN_STATES,
+  type ShownGateState,
   type ShownState,
   type WorkloadState,
   type WorkloadSummary,
@@ -37,6 +38,7 @@ export type NodePhase = NodeView['phase'];
 export interface RunStatus {
   state: WorkloadState;
   standing?: string;
+  gateOutcome?: GateOutcome;
   wait?: WorkloadSummary['wait'];
   target?: string;
 }
@@ -51,6 +53,7 @@ export const getShownState = ({ state, standing }: RunStatus): ShownState =>
  */
 export const getStateText = (run: RunStatus) => {
   if (run.wait) return `common.wait.${run.wait.state}` as const;
+  if (run.gateOutcome) return `common.gateState.${run.gateOutcome}` as const;
   return run.target && getShownState(run) === 'NothingFound'
     ? 'common.nothingToChange'
     : (`common.state.${getShownState(run)}` as const);
@@ -84,9 +87,14 @@ const NODE_TONES: Record<NodePhase, StepTone> = {
   Omitted: 'skipped',
 };
 
-const GATE_TONES: Record<GateState, StepTone> = {
+const GATE_TONES: Record<ShownGateState, StepTone> = {
   Waiting: 'waiting',
   Approved: 'ok',
+  Changed: 'ok',
+  NothingApproved: 'rejected',
+  NothingProposed: 'skipped',
+  Revoked: 'rejected',
+  SentBack: 'rejected',
   // Only the workflow knows whether the answer means yes.
   Answered: 'answered',
   Rejected: 'rejected',
@@ -98,6 +106,7 @@ const GATE_TONES: Record<GateState, StepTone> = {
 /** An empty result deserves attention, unless it means that a component is already up to date. */
 export const getRunTone = (run: RunStatus): Tone => {
   if (run.wait) return 'idle';
+  if (run.gateOutcome) return GATE_TONES[run.gateOutcome];
   return getStateText(run) === 'common.nothingToChange'
     ? 'skipped'
     : STATE_TONES[getShownState(run)];
@@ -111,13 +120,13 @@ export type StepState = {
     | 'common.state.Blocked'
     | 'common.state.Retrying'
     | 'common.state.Stopped'
-    | `common.gateState.${GateState}`
+    | `common.gateState.${ShownGateState}`
     | `common.nodePhase.${NodePhase}`;
 };
 
 export function getStepState(
   step: Pick<NodeView, 'phase' | 'blocked' | 'tries' | 'suspend' | 'stopped'>,
-  gate?: GateState,
+  gate?: ShownGateState,
 ): StepState {
   const { phase, blocked } = step;
   if (blocked) return { tone: 'blocked', text: 'common.state.Blocked' };
@@ -134,7 +143,7 @@ export function getStepState(
     : { tone: NODE_TONES[phase], text: `common.nodePhase.${phase}` };
 }
 
-export const getGateTone = (state: GateState): Tone => GATE_TONES[state];
+export const getGateTone = (state: ShownGateState): Tone => GATE_TONES[state];
 
 /** The colour of a policy's verdict. */
 export const VERDICT_TONES: Record<'allow' | 'review' | 'deny', Tone> = {
