@@ -126,6 +126,8 @@ export async function reconcile(
   }
   // The changed object triggers the next reconcile immediately, with newer state.
   if (!problem && effects.some(triggersNextReconcile)) return {};
+  // Storing the name has changed the workload, so that reconcile also reports the problem.
+  if (effects.some(({ type }) => type === 'storeWorkflowName')) return {};
   const status = problem
     ? buildWorkloadStatus({ ...observed, effectProblem: problem })
     : next;
@@ -209,7 +211,7 @@ async function admitOutcomes(
 }
 
 function triggersNextReconcile({ type }: Effect): boolean {
-  return ['addFinalizer', 'storeWorkflowName', 'createWorkflow'].includes(type);
+  return type === 'addFinalizer' || type === 'createWorkflow';
 }
 
 function releasesWorkload(effect: Effect): boolean {

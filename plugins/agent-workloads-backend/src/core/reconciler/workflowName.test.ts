@@ -60,7 +60,10 @@ async function startAfterDeletedRun({ isConnected = true } = {}) {
     async chooseName() {
       apply();
       await cluster.pass();
-      await cluster.pass();
+      jest
+        .spyOn(store, 'createWorkflow')
+        .mockRejectedValueOnce(new Error('crashed'));
+      await expect(cluster.pass()).rejects.toThrow('crashed');
       expect(cluster.status()?.nextWorkflow?.name).toBe(UNIQUE.name);
       expect(store.workflows.list()).toEqual([]);
     },
