@@ -14,6 +14,7 @@ import type {
   ArtifactLocation,
   ArtifactStore,
 } from '@agent-workloads/backstage-plugin-agent-workloads-node';
+import { OVERWRITTEN } from '../../core/api/artifacts/describeUnreadArtifact';
 import type { AttemptRef } from '../../core/api/artifacts/readArtifacts';
 import { getLogMask } from '../../core/api/read/getAttemptMask';
 import type { AttemptSnapshot } from '../../core/api/read/AttemptReader';
@@ -282,10 +283,12 @@ function logNotFoundError(
   { files }: AttemptSnapshot,
   { nodeId, podName }: StepTry,
 ): NotFoundError {
-  const elsewhere = files?.trace?.unreadArtifacts.find(
-    unread =>
-      unread.nodeId === nodeId && unread.isLog && unread.reason === 'elsewhere',
+  const unread = (files?.trace?.unreadArtifacts ?? []).filter(
+    each => each.nodeId === nodeId && each.isLog,
   );
+  if (unread.some(({ reason }) => reason === 'overwritten'))
+    return new NotFoundError(`This log is gone. ${OVERWRITTEN}`);
+  const elsewhere = unread.find(({ reason }) => reason === 'elsewhere');
   if (elsewhere)
     return new NotFoundError(
       `The pod ${podName} is gone, and Argo stored its log outside what Backstage may read. ${

@@ -21,6 +21,7 @@ import {
 import type { CallContext } from '../callers/CallerResolver';
 import type { ReadServices } from './services';
 import { limitToConnection } from './limitToConnection';
+import { omitOverwrittenFiles } from './omitOverwrittenFiles';
 
 type WorkloadLookup =
   | { kind: 'live'; live: LiveWorkload }
@@ -46,7 +47,7 @@ export async function loadAttempt(
   if (!snapshot) throw attemptNotFoundError(ref.name, ref.attempt);
   const store = context.clusters.get(ref.cluster);
   return limitToConnection(
-    snapshot,
+    await omitOverwrittenFiles(context.history, snapshot),
     store && getConnection(store, ref.namespace),
   );
 }

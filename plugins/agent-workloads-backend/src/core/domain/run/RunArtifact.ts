@@ -23,7 +23,7 @@ export interface UnreadArtifact extends Pick<
   RunArtifact,
   'nodeId' | 'step' | 'artifact'
 > {
-  reason: 'elsewhere' | 'notStored';
+  reason: 'elsewhere' | 'notStored' | 'overwritten';
   /** Where it is, and why the backend doesn't read it. Absent in older records. */
   problem?: string;
   isLog?: true;
