@@ -23,6 +23,7 @@ export function useEarlierReport(
         ...environmentRef,
         ...ended,
         schedule,
+        sinceCreation: true,
         createdUntil: createdAt,
       };
       const runs = schedule

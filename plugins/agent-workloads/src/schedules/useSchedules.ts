@@ -116,7 +116,12 @@ export function usePagedRuns(
   const runs = useLiveQuery(
     key,
     async (api, options) => {
-      const rows = { ...scope, sort: '-began' as const, withParameters: true };
+      const rows = {
+        ...scope,
+        sinceCreation: true,
+        sort: '-began' as const,
+        withParameters: true,
+      };
       const list = (query: ListWorkloadsQuery) =>
         api.listWorkloads({ ...rows, limit: RUNS_PER_PAGE, ...query }, options);
       const none = { items: [], total: 0 };

@@ -1,5 +1,10 @@
 import type { Knex } from 'knex';
-import { EMPTY_RECORD, type JobKey, type JobRecord } from '../domain/job/Job';
+import {
+  EMPTY_RECORD,
+  type JobKey,
+  type JobOrigin,
+  type JobRecord,
+} from '../domain/job/Job';
 import {
   addDismissal,
   addRunEnd,
@@ -11,8 +16,8 @@ import {
 import { toKubeTimestamp } from '../domain/time';
 import { JobSubjectStore, SUBJECTS_TABLE } from './JobSubjectStore';
 
-/** A job that was deleted and created again has another UID, and starts without a record. */
-export type StoredJobKey = JobKey & { uid?: string };
+/** A job that was deleted and created again has another origin, and starts without a record. */
+export type StoredJobKey = JobKey & JobOrigin;
 
 export interface StoredJob extends StoredJobKey {
   record: JobRecord;
@@ -116,6 +121,7 @@ export class JobStore {
     jobs: ReadonlyArray<StoredJobKey & { record: JobRecord }>,
     now: Date,
   ): Promise<void> {
+    for (const job of jobs) await this.#forgetEarlierTemplate(clusterUid, job);
     const keepIfOwn = (column: string) =>
       this.#db.raw(
         `case when ${TABLE}.uid <> excluded.uid then null else ${TABLE}.${column} end`,
@@ -201,8 +207,11 @@ export class JobStore {
     change: { isLaunched?: boolean; apply(before: JobMemory): JobMemory },
   ): Promise<{ before: JobResults; after: JobResults } | undefined> {
     const where = toKeyColumns(clusterUid, key);
-    const row = await this.#db<Row>(TABLE).where(where).first();
-    const own = row && isSameJob(row.uid, key) ? row : undefined;
+    const found = await this.#db<Row>(TABLE).where(where).first();
+    const isEarlier = found && isOfEarlierTemplate(found.updated_at, key);
+    if (isEarlier) await this.#forgetEarlierTemplate(clusterUid, key);
+    const row = isEarlier ? undefined : found;
+    const own = row && hasSameUid(row.uid, key) ? row : undefined;
     const before = {
       results: parse<JobResults>(own?.results) ?? NO_RESULTS,
       recent: parse(own?.recent_runs) ?? {},
@@ -239,6 +248,24 @@ export class JobStore {
       : this.#update(clusterUid, key, now, change);
   }
 
+  /** Deletes what a deleted template of the same name has left. A write would otherwise make it look current. */
+  async #forgetEarlierTemplate(
+    clusterUid: string,
+    key: StoredJobKey,
+  ): Promise<void> {
+    if (key.kind !== 'Template' || !key.creationTimestamp) return;
+    const where = toKeyColumns(clusterUid, key);
+    const since = new Date(key.creationTimestamp);
+    await this.#db(SUBJECTS_TABLE)
+      .where(where)
+      .where('at', '<', toKubeTimestamp(since))
+      .delete();
+    await this.#db<Row>(TABLE)
+      .where(where)
+      .where('updated_at', '<', since.toISOString())
+      .delete();
+  }
+
   #select(clusterUid: string, now: Date): Knex.QueryBuilder<Row, ListedRow[]> {
     const columns = PRIMARY_KEY.join(', ');
     const missing = this.#db(SUBJECTS_TABLE)
@@ -259,8 +286,24 @@ export class JobStore {
   }
 }
 
+export function isSameJob(stored: StoredJob, key: StoredJobKey): boolean {
+  return (
+    hasSameUid(stored.uid, key) && !isOfEarlierTemplate(stored.updatedAt, key)
+  );
+}
+
+/** The record doesn't have a template's UID, but if it is older than the template, it can't be about it. */
+function isOfEarlierTemplate(
+  updatedAt: string,
+  { kind, creationTimestamp = '' }: StoredJobKey,
+): boolean {
+  return (
+    kind === 'Template' && Date.parse(updatedAt) < Date.parse(creationTimestamp)
+  );
+}
+
 /** A job that is gone has no UID, and neither has a record from a release up to 0.7.0. */
-export function isSameJob(
+function hasSameUid(
   storedUid: string | null | undefined,
   { uid }: { uid?: string },
 ): boolean {

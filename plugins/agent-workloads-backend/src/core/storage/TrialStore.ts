@@ -55,8 +55,13 @@ export class TrialStore {
     );
   }
 
-  /** Looks up records by name, for lists that can't ask the cluster for each namespace's uid. */
-  async loadLatest(): Promise<(ref: NamespaceName) => TrialRecord | undefined> {
+  /** Looks up records by name and creation time, for lists that can't ask the cluster for each namespace's uid. */
+  async loadLatest(): Promise<
+    (
+      ref: NamespaceName,
+      createdAt: string | undefined,
+    ) => TrialRecord | undefined
+  > {
     const toKey = ({ cluster, namespace }: NamespaceName) =>
       `${cluster}/${namespace}`;
     const records = new Map(
@@ -64,7 +69,12 @@ export class TrialStore {
         .sort((a, b) => a.startedAt.localeCompare(b.startedAt))
         .map(record => [toKey(record), record]),
     );
-    return ref => records.get(toKey(ref));
+    return (ref, createdAt = '') => {
+      const record = records.get(toKey(ref));
+      const isOlder =
+        Date.parse(record?.startedAt ?? '') < Date.parse(createdAt);
+      return isOlder ? undefined : record;
+    };
   }
 
   async delete(namespaceUid: string): Promise<void> {

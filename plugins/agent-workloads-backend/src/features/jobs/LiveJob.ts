@@ -13,10 +13,11 @@ import {
   type Job,
   type JobKey,
 } from '../../core/domain/job/Job';
+import { isOwnRun, type OwnRuns } from '../../core/domain/job/ownRuns';
 import { showsRunsOf } from '../../core/domain/workload/externalRun';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { readCronTiming } from '../../core/kube/findCronProblem';
-import { findJobOrigin } from '../../core/kube/findJobOrigin';
+import { findJobOrigin, findOwnJobRuns } from '../../core/kube/findJobOrigin';
 import { isSameJob, type StoredJob } from '../../core/storage/JobStore';
 import type { JobServices } from './services';
 import { findScheduleOwner } from '../notifications';
@@ -35,7 +36,7 @@ import { toActiveRun } from './toActiveRun';
 /** A job, with what the pages and the notifications need besides its state. */
 export interface LiveJob extends OwnedJob {
   store: ClusterStore;
-  uid?: string;
+  ownRuns?: OwnRuns;
   stored?: StoredJob;
   /** What permission rules see of its runs. */
   resource: WorkloadResource;
@@ -185,16 +186,22 @@ function readRuns(
   { namespace, kind, name }: JobKey,
 ): Omit<LiveJob, 'resource' | 'view'> {
   const key = { namespace, kind, name };
-  const { uid } = findJobOrigin(store, key);
+  const origin = findJobOrigin(store, key);
+  const ownRuns = findOwnJobRuns(store, key);
   const stored = records.get(formatJobKey(key));
-  const all = workloads.get(formatJobKey(key)) ?? [];
+  const all = (workloads.get(formatJobKey(key)) ?? []).filter(run =>
+    isOwnRun(ownRuns, run),
+  );
   return {
     ...key,
+    ...origin,
     store,
-    uid,
+    ownRuns,
     stored,
     record:
-      stored && isSameJob(stored.uid, { uid }) ? stored.record : EMPTY_RECORD,
+      stored && isSameJob(stored, { ...key, ...origin })
+        ? stored.record
+        : EMPTY_RECORD,
     workloads: all,
     runs: [],
     ...tryToRead(() => ({

@@ -17,11 +17,12 @@ export async function loadLastRuns(
   jobs: readonly LiveJob[],
   readable: AllowedWorkloads,
 ): Promise<(job: LiveJob) => JobView['lastRuns']> {
-  const toFilters = ({ resource }: LiveJob): HistoryFilter[] => [
+  const toFilters = ({ resource, ownRuns }: LiveJob): HistoryFilter[] => [
     { column: 'cluster', values: [resource.cluster] },
     { column: 'namespace', values: [resource.namespace] },
     { column: 'state', values: ['Completed', 'Failed', 'Rejected'] },
     readable.getFilter(resource) ?? { allOf: [] },
+    ownRuns ?? { allOf: [] },
   ];
   const [ofCrons, ofSchedules] = await Promise.all([
     history.listLastResults(

@@ -87,7 +87,7 @@ it('takes the last results from the cluster and the archive', async () => {
     namespace: 'demo',
     name: 'backup-1',
     phase: 'Completed',
-    createdAt: '2026-11-01T06:00:00Z',
+    createdAt: '2026-11-23T12:00:00Z',
     trigger: { cronWorkflow: 'backup' },
   });
   const { spec } = aWorkload();

@@ -242,6 +242,19 @@ describe("after the platform's key has changed", () => {
     expect(await listFindings()).toEqual([]);
   });
 
+  it("doesn't apply the trial to a later environment of the same name", async () => {
+    await api.clock.jump(60_000);
+    const environment = anEnvironment({ s3_endpoint: 'https://s3.example' });
+    const creationTimestamp = api.clock.now().toISOString();
+    api.store.put({
+      ...environment,
+      metadata: { ...environment.metadata, uid: 'new', creationTimestamp },
+    });
+    const { items } = await get('/environments');
+    expect(items).toHaveLength(1);
+    expect(items[0]).not.toHaveProperty('untestedSecrets');
+  });
+
   it('keeps the trial of an environment with its own server', async () => {
     api.store.put(anEnvironment({ s3_endpoint: 'https://own.example' }));
     await runTrial();

@@ -1,6 +1,7 @@
 import type { Request } from 'express';
 import type { NamespaceRef } from '../../core/api/permissions/namespaceResource';
 import { getClusterOrThrow } from '../../core/kube/Clusters';
+import { findCreationTime } from '../../core/kube/findJobOrigin';
 import type { NetworkServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { listUntestedSecrets } from '../provisioning';
@@ -49,7 +50,7 @@ export function initNetwork(
       const names = listUntestedSecrets(
         services,
         { store, namespace: view.namespace },
-        findTrial(view),
+        findTrial(view, findCreationTime(store, { namespace: view.namespace })),
       ).map(({ secret }) => secret.name);
       return names.length > 0 ? { ...view, untestedSecrets: names } : view;
     });

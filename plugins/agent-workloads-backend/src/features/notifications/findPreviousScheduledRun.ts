@@ -1,4 +1,6 @@
 import { isScheduledRunName } from '../../core/domain/workload/launch/scheduledNames';
+import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { findOwnRuns } from '../../core/kube/findJobOrigin';
 import type { History } from '../../core/storage/history/History';
 import type { AttemptRecord } from '../../core/storage/history/records';
 import type { ScheduleHistory } from './buildResultNotification';
@@ -7,6 +9,7 @@ import type { ScheduleHistory } from './buildResultNotification';
 export async function findPreviousScheduledRun(
   run: AttemptRecord,
   history: Pick<History, 'list' | 'get'>,
+  store: ClusterStore,
 ): Promise<ScheduleHistory | undefined> {
   const { cluster, namespace, name, attempt, createdAt } = run;
   const schedule = name.slice(0, name.lastIndexOf('-'));
@@ -17,6 +20,7 @@ export async function findPreviousScheduledRun(
         { column: 'cluster', values: [cluster] },
         { column: 'namespace', values: [namespace] },
         { schedule },
+        findOwnRuns(store, { namespace, schedule }) ?? { allOf: [] },
         { createdUntil: createdAt },
         { not: { column: 'name', values: [name] } },
         { column: 'state', values: ['Completed', 'Failed', 'Rejected'] },

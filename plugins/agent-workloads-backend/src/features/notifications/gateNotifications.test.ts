@@ -313,7 +313,11 @@ describe('the notification to the requester', () => {
             buildResultNotification(
               run,
               [],
-              await findPreviousScheduledRun(run, history),
+              await findPreviousScheduledRun(
+                run,
+                history,
+                new InMemoryClusterStore(),
+              ),
             ),
           ),
         );

@@ -135,7 +135,7 @@ async function notifyForAttempt(
   const result = buildResultNotification(
     { ...run, gateActions },
     gates,
-    await findPreviousScheduledRun(run, history),
+    await findPreviousScheduledRun(run, history, context.store),
   );
   const last = sent.find(({ scope }) => scope === result?.scope);
   const recipient = getProposalError(run.status)

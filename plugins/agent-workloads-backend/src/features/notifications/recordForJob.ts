@@ -5,6 +5,7 @@ import {
 import { readCronSchedules } from '../../core/domain/argo/cronWorkflow';
 import { getJobKey, type JobKey } from '../../core/domain/job/Job';
 import type { RunOutcome } from '../../core/domain/job/jobResults';
+import { isOwnRun } from '../../core/domain/job/ownRuns';
 import { keepsTimes, type JobTimes } from '../../core/domain/job/ownTimes';
 import {
   findSubject,
@@ -12,9 +13,10 @@ import {
   type SubjectResult,
 } from '../../core/domain/job/subjects';
 import { isExternalRun } from '../../core/domain/workload/externalRun';
+import { getAttemptBeginning } from '../../core/domain/workload/getAttemptBeginning';
 import { computeStanding } from '../../core/domain/workload/standing';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
-import { findJobOrigin } from '../../core/kube/findJobOrigin';
+import { findJobOrigin, findOwnJobRuns } from '../../core/kube/findJobOrigin';
 import type { AttemptRecord } from '../../core/storage/history/records';
 import type { NotifierOptions } from './NotifierContext';
 
@@ -30,10 +32,14 @@ export async function recordForJob(
   outcome: RunOutcome,
 ): Promise<void> {
   const key = getJobKey(run);
-  const { uid, creationTimestamp = '' } = findJobOrigin(store, key);
-  if (run.createdAt < creationTimestamp) return;
+  const beganAt = getAttemptBeginning(run);
+  if (!isOwnRun(findOwnJobRuns(store, key), { ...run, beganAt })) return;
   const { jobs, clock } = options;
-  const job = { ...key, uid, clusterUid: run.clusterUid };
+  const job = {
+    ...key,
+    ...findJobOrigin(store, key),
+    clusterUid: run.clusterUid,
+  };
   const timing = readTimes(store, key);
   const isScheduled = key.kind !== 'Template';
   const { scheduledTime, attempt } = run;

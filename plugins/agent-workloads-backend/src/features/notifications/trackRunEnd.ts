@@ -5,6 +5,7 @@ import { computeWorkMs } from '../../core/domain/run/runTime';
 import { computeStanding } from '../../core/domain/workload/standing';
 import { describeCauseKind } from '../../core/domain/workload/stepCause';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
+import { findOwnRuns } from '../../core/kube/findJobOrigin';
 import { getConnection } from '../../core/kube/namespaces/getConnection';
 import type { AttemptRecord } from '../../core/storage/history/records';
 import { recordForJob, type TrackingContext } from './recordForJob';
@@ -103,16 +104,19 @@ function findCronWorkflow(
 }
 
 async function findPreviousRun(
-  { options }: TrackingContext,
+  { options, store }: TrackingContext,
   { cluster, namespace, name, createdAt, schedule, trigger }: AttemptRecord,
 ): Promise<AttemptRecord | undefined> {
+  const cronWorkflow = trigger?.cronWorkflow;
+  const own = findOwnRuns(store, { namespace, schedule, cronWorkflow });
   const { items } = await options.history.list({
-    cronWorkflow: trigger?.cronWorkflow,
+    cronWorkflow,
     filter: {
       allOf: [
         { column: 'cluster', values: [cluster] },
         { column: 'namespace', values: [namespace] },
         ...(schedule ? [{ schedule }] : []),
+        own ?? { allOf: [] },
         { createdUntil: createdAt },
         { not: { column: 'name', values: [name] } },
       ],

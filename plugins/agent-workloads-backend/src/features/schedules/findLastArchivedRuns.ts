@@ -10,11 +10,12 @@ export async function findLastArchivedRuns(
   schedules: readonly LiveSchedule[],
   readable: AllowedWorkloads,
 ): Promise<Map<string, RunResult>> {
-  const filters = schedules.map(({ resource }): HistoryFilter => ({
+  const filters = schedules.map(({ resource, schedule }): HistoryFilter => ({
     allOf: [
       { column: 'cluster', values: [resource.cluster] },
       { column: 'namespace', values: [resource.namespace] },
       { schedule: resource.name },
+      { createdSince: schedule.metadata.creationTimestamp },
       { column: 'state', values: ['Completed', 'Failed', 'Rejected'] },
       readable.getFilter(resource) ?? { allOf: [] },
     ],

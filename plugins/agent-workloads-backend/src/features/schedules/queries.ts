@@ -235,7 +235,7 @@ export function findScheduleGaps(
 function indexRunsBySchedule(
   workloads: ReadonlyArray<{ source: LiveWorkload }>,
   readable: AllowedWorkloads,
-): (schedule: Pick<LiveSchedule, 'resource'>) => readonly LiveWorkload[] {
+): (schedule: LiveSchedule) => readonly LiveWorkload[] {
   const bySchedule = new Map<string, LiveWorkload[]>();
   for (const { source: live } of workloads) {
     const name = live.stored.metadata.labels?.[LABELS.schedule];
@@ -247,11 +247,14 @@ function indexRunsBySchedule(
     if (runs) runs.push(live);
     else bySchedule.set(key, [live]);
   }
-  return ({ resource }) =>
-    (bySchedule.get(toResourceRef(resource)) ?? []).sort(
-      (a, b) =>
-        b.beganAt.localeCompare(a.beganAt) ||
-        (getScheduledTime(resource.name, b.stored) ?? 0) -
-          (getScheduledTime(resource.name, a.stored) ?? 0),
-    );
+  return ({ resource, schedule: { metadata } }) =>
+    (bySchedule.get(toResourceRef(resource)) ?? [])
+      // Earlier ones are those of a deleted schedule with this name.
+      .filter(({ createdAt }) => createdAt >= metadata.creationTimestamp)
+      .sort(
+        (a, b) =>
+          b.beganAt.localeCompare(a.beganAt) ||
+          (getScheduledTime(resource.name, b.stored) ?? 0) -
+            (getScheduledTime(resource.name, a.stored) ?? 0),
+      );
 }

@@ -11,6 +11,7 @@ import type { AllowedNamespaces } from '../../core/api/permissions/NamespacePerm
 import type { Person } from '../../core/api/callers/CallerResolver';
 import { getErrorMessage } from '../../core/domain/text';
 import type { ClusterObjects } from '../../core/kube/ClusterObjects';
+import { findCreationTime } from '../../core/kube/findJobOrigin';
 import type { ClusterStore } from '../../core/kube/ClusterStore';
 import { KINDS } from '../../core/kube/kinds';
 import { RegoPolicyEvaluator } from '../../core/policy/RegoPolicyEvaluator';
@@ -295,7 +296,10 @@ async function checkEnvironments(
   const suspects = new Set(listNamespacesWithKeptSecrets(services, store));
   const findTrial = await services.trials.loadLatest();
   for (const namespace of watched) {
-    const trial = findTrial({ cluster: store.name, namespace });
+    const trial = findTrial(
+      { cluster: store.name, namespace },
+      findCreationTime(store, { namespace }),
+    );
     if (listUntestedSecrets(services, { store, namespace }, trial).length > 0)
       suspects.add(namespace);
   }

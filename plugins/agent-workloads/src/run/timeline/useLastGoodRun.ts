@@ -25,6 +25,7 @@ export function useLastGoodRun(workload: WorkloadDetail, shown: AttemptView) {
     const findNewest = async (until?: string): Promise<GoodRun | undefined> => {
       const query: ListWorkloadsQuery = {
         ...getJobFilter(workload),
+        sinceCreation: true,
         shown: ['Completed'],
         beganUntil: until,
         sort: '-began',

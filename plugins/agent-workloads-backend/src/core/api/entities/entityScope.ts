@@ -26,7 +26,8 @@ export interface Inventory {
 }
 
 /** An environment or a pipeline. */
-export type Place = EnvironmentRef & { pipeline?: string };
+export type Place = EnvironmentRef &
+  Pick<ListWorkloadsQuery, 'pipeline' | 'beganSince'>;
 
 export interface EntityScope {
   queries: ScopeQuery[];

@@ -3,6 +3,7 @@ import type { AttemptRecord } from '../../storage/history/History';
 import type { EntityServices } from './services';
 import { buildArchiveQuery } from '../views/buildArchiveQuery';
 import type { CronRuns } from '../views/countCronRuns';
+import { limitToOwnRuns } from '../views/limitToOwnRuns';
 import { queryLiveWorkloads } from '../views/queryLiveWorkloads';
 import type { WorkloadSnapshot } from '../read/WorkloadSnapshot';
 import { countDecidableGates, type ViewContext } from '../views/workloadViews';
@@ -26,10 +27,12 @@ const LIVE_QUERIES: readonly ListWorkloadsQuery[] = [
 
 /** The first `limit` runs in the scope: those that wait for the caller, then for others, then the newest. */
 export async function findLatestRuns(
-  { history, liveWorkloads }: EntityServices,
-  { queries, places, limit }: EntityScope & { limit: number },
+  { clusters, history, liveWorkloads }: EntityServices,
+  { limit, ...named }: EntityScope & { limit: number },
   view: ViewContext,
 ): Promise<FoundRun[]> {
+  const queries = named.queries.map(each => limitToOwnRuns(clusters, each));
+  const places = named.places.map(each => limitToOwnRuns(clusters, each));
   const sort = '-began' as const;
   const inPlaces =
     places.length > 0 ? [{ only: createPlaceFilter(places) }] : [];
@@ -87,10 +90,15 @@ function createPlaceFilter(
 ): (snapshot: WorkloadSnapshot) => boolean {
   const toKey = ({ cluster, namespace }: Place, pipeline = '') =>
     `${cluster}/${namespace}/${pipeline}`;
-  const keys = new Set(places.map(place => toKey(place, place.pipeline)));
-  return ({ resource, spec }) =>
-    keys.has(toKey(resource)) ||
-    keys.has(toKey(resource, spec.orchestration.workflowTemplateRef.name));
+  const byKey = new Map(
+    places.map(place => [toKey(place, place.pipeline), place]),
+  );
+  return ({ resource, spec, beganAt }) => {
+    const place =
+      byKey.get(toKey(resource)) ??
+      byKey.get(toKey(resource, spec.orchestration.workflowTemplateRef.name));
+    return place !== undefined && beganAt >= (place.beganSince ?? '');
+  };
 }
 
 /** True if the row counts the ended runs of this run's CronWorkflow, which would otherwise bury it again. */

@@ -148,7 +148,7 @@ it("finds the runs in all of a system's many environments", async () => {
       name: `ended-${team}`,
       namespace: `team-${team}`,
       phase: 'Completed',
-      startedAt: `2026-11-21T06:${team}:00Z`,
+      startedAt: `2026-11-23T11:${team}:00Z`,
     });
   const system = 'entityRef=system:default/pricing&limit=2';
   expect(await listNames(system)).toEqual(['ended-59', 'ended-11']);

@@ -3,7 +3,9 @@ import {
   type PipelineActivityList,
   SHOWN_STATES,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { isOwnRun } from '../../domain/job/ownRuns';
 import { computeStanding } from '../../domain/workload/standing';
+import { findOwnRuns } from '../../kube/findJobOrigin';
 import type { RunResult } from '../../storage/history/History';
 import type { InventoryServices } from './services';
 import { findWorkloadGaps } from './cacheGaps';
@@ -33,16 +35,20 @@ export async function listPipelineActivity(
   audience.add(caller);
   const scopes = [...new Set(keys)].map(key => {
     const [cluster = '', namespace = '', pipeline = ''] = key.split('/');
-    return { cluster, namespace, pipeline };
+    const place = { cluster, namespace, pipeline };
+    return { ...place, own: findOwnRuns(context.clusters.get(cluster), place) };
   });
   const live = groupLiveRuns(context, caller, keys);
   const archived = await history.listLastResults(
-    scopes.flatMap(scope => buildArchiveQuery(scope, caller).filter ?? []),
+    scopes.flatMap(
+      ({ own, ...place }) =>
+        buildArchiveQuery({ ...place, ...own }, caller).filter ?? [],
+    ),
     LAST_RUNS,
   );
   const items = scopes.map(scope => {
     const key = toKey(scope);
-    const runs = live.get(key) ?? [];
+    const runs = (live.get(key) ?? []).filter(run => isOwnRun(scope.own, run));
     return {
       cluster: scope.cluster,
       namespace: scope.namespace,

@@ -116,9 +116,9 @@ it('says how long the pipeline usually takes, once three other runs have complet
       workloadUid: `uid-${minutes}`,
       phase: 'Completed',
       // It waited for three hours at a start gate.
-      createdAt: '2026-11-22T09:00:00Z',
-      startedAt: '2026-11-22T12:00:00Z',
-      finishedAt: `2026-11-22T12:${minutes}:00Z`,
+      createdAt: '2026-11-23T08:00:00Z',
+      startedAt: '2026-11-23T11:00:00Z',
+      finishedAt: `2026-11-23T11:${minutes}:00Z`,
       ...change,
     });
   await archive(10);
@@ -127,6 +127,8 @@ it('says how long the pipeline usually takes, once three other runs have complet
   await archive(12, { attempt: 2 });
   await archive(14, { startedAt: undefined });
   await archive(13, { namespace: 'other' });
+  // It ran a deleted pipeline of the same name.
+  await archive(15, { startedAt: '2026-11-23T10:00:00Z' });
   expect(await get()).not.toHaveProperty('usualDurationSeconds');
   await archive(20);
   expect((await get()).usualDurationSeconds).toBe(20 * 60);

@@ -465,7 +465,10 @@ describe('GET /pipelines/activity', () => {
     putWaiting(api.store);
     putLaunched(api.store, 'secret', { spec: { owner } });
     putLaunched(api.store, 'failed', { status: { phase: 'Failed' } });
-    const gone = anArchivedAttempt(api.store);
+    const gone = {
+      ...anArchivedAttempt(api.store),
+      startedAt: '2026-11-23T11:30:00Z',
+    };
     await history.upsert({ ...gone, owner });
     await history.upsert({ ...gone, workloadUid: 'other', namespace: 'other' });
     for (const day of [1, 2, 3, 4, 5, 6])

@@ -135,7 +135,7 @@ it('names the action that an objection was about, if only the parameters are the
     kind,
     parameters,
   });
-  const reject = async (proposed: object, text: string) => {
+  const reject = async (proposed: { title: string }, text: string) => {
     const run = portal.launch(TASKS, [{ id: 'a', ...proposed }]);
     await portal.settle();
     await run.decide('gate', { decision: 'reject', comment: text });

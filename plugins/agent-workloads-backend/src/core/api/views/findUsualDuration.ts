@@ -1,21 +1,26 @@
-import type { History } from '../../storage/history/History';
+import { findOwnRuns } from '../../kube/findJobOrigin';
 import type { Caller } from '../callers/CallerResolver';
 import type { WorkloadSnapshot } from '../read/WorkloadSnapshot';
+import type { ViewServices } from './services';
 
 const LAST_RUNS = 30;
 const MIN_RUNS = 3;
 
 /** The median duration of the other runs of a workload's pipeline, in seconds. Undefined if too few have completed. */
 export async function findUsualDuration(
-  history: History,
+  { clusters, history }: ViewServices,
   { uid, resource, spec }: WorkloadSnapshot,
   { readable }: Caller,
 ): Promise<number | undefined> {
   const { cluster, namespace } = resource;
   const pipeline = spec.orchestration.workflowTemplateRef.name;
+  const allOf = [
+    readable.getFilter(resource),
+    findOwnRuns(clusters.get(cluster), { namespace, pipeline }),
+  ].flatMap(filter => filter ?? []);
   const runs = await history.listCompletionTimes(
     { cluster, namespace, pipeline },
-    { limit: LAST_RUNS, exceptUid: uid, filter: readable.getFilter(resource) },
+    { limit: LAST_RUNS, exceptUid: uid, filter: { allOf } },
   );
   const durations = runs
     .map(run => Date.parse(run.finishedAt) - Date.parse(run.startedAt))

@@ -90,7 +90,7 @@ export async function getWorkload(
     finishedAt: status.finishedAt,
   });
   const usage = await context.usage.get(uid, attempt);
-  const usualDurationSeconds = await findUsualDuration(history, newest, caller);
+  const usualDurationSeconds = await findUsualDuration(context, newest, caller);
   const currentRecord = archived.find(record => record.attempt === attempt);
   const snapshot =
     found.kind === 'live'

@@ -16,6 +16,7 @@ import { oneDayBefore, queryLiveWorkloads } from './queryLiveWorkloads';
 import type { LiveWorkloads } from '../read/LiveWorkloads';
 import type { WorkloadSnapshot } from '../read/WorkloadSnapshot';
 import { toWorkloadSummary, type ViewContext } from './workloadViews';
+import { limitToOwnRuns } from './limitToOwnRuns';
 import type { CallContext } from '../callers/CallerResolver';
 import type { ViewServices } from './services';
 import { VALUE_PERMISSIONS, buildViewContext } from './buildViewContext';
@@ -23,9 +24,10 @@ import { VALUE_PERMISSIONS, buildViewContext } from './buildViewContext';
 /** Returns only what the caller may read. That includes the counts. */
 export async function listWorkloads(
   context: CallContext<ViewServices>,
-  query: ListWorkloadsQuery,
+  asked: ListWorkloadsQuery,
 ): Promise<WorkloadPage> {
-  const { audience, callers, history, liveWorkloads } = context;
+  const { audience, callers, clusters, history, liveWorkloads } = context;
+  const query = asked.sinceCreation ? limitToOwnRuns(clusters, asked) : asked;
   const caller = await callers.resolve(context.credentials, VALUE_PERMISSIONS);
   const view = buildViewContext(context, caller);
   audience.add(caller);

@@ -8,8 +8,14 @@ export type JobState = JobView['state'];
 /** Identifies a job within a cluster. */
 export type JobKey = Pick<JobView, 'namespace' | 'kind' | 'name'>;
 
+/** Tells a job from a deleted one with the same name. Either part can be unknown. */
+export interface JobOrigin {
+  uid?: string;
+  creationTimestamp?: string;
+}
+
 /** A CronWorkflow, a schedule, or else the runs of a template. It has all that its state depends on. */
-export interface Job extends JobKey {
+export interface Job extends JobKey, JobOrigin {
   /** Why the backend can say nothing about it. */
   unseenReason?: string;
   /** What was thrown while it was read. */
@@ -99,6 +105,8 @@ export interface JobNotice {
   failureCount: number;
   /** The scope of the notification, if that was about several jobs. */
   group?: string;
+  /** The job's origin, as part of the scope. Absent if a release up to 0.8.0 sent its first notification. */
+  origin?: string;
 }
 
 /** A job's state, with the reason. */

@@ -174,7 +174,11 @@ export class PatternWatches {
     const known = connections.get(name);
     if (known?.owner === connection.owner && known.title === connection.title)
       return;
-    connections.set(name, { ...connection, namespaceUid: uid });
+    connections.set(name, {
+      ...connection,
+      namespaceUid: uid,
+      namespaceCreatedAt: metadata.creationTimestamp,
+    });
     if (!this.#uids.has(name)) {
       this.#uids.set(name, uid);
       this.#watches.forEach(watch => watch.add(name));

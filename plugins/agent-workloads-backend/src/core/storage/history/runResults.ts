@@ -63,7 +63,7 @@ export async function listCompletionTimes(
   const last = db(TABLE)
     .select('cluster', 'namespace', 'pipeline', 'name', 'owner', 'requester')
     .select('target', 'phase', 'standing', 'attempt', 'readers', 'private_kind')
-    .select('created_at', 'started_at', 'finished_at')
+    .select('created_at', 'began_at', 'started_at', 'finished_at')
     .where({ ...scope, newest: true })
     .whereNot({ workload_uid: options.exceptUid })
     .orderBy('created_at', 'desc')

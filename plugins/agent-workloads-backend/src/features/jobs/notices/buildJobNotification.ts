@@ -4,7 +4,7 @@ import { formatJobKey, type JobState } from '../../../core/domain/job/Job';
 import type { Payload } from '../../../core/wiring/NotificationSender';
 import { buildNotificationScope } from '../../notifications';
 import type { CheckedJob } from './checkJobs';
-import { countUntoldFailures } from './findNews';
+import { countUntoldFailures, getNoticeOrigin } from './findNews';
 import type { Notice } from './planNotices';
 
 const TITLES: Partial<Record<JobState, string>> = {
@@ -39,20 +39,32 @@ export function buildJobNotification(
   };
 }
 
-/** A job's own scope is that of releases up to 0.7.0, so that it replaces their notifications. */
+/** Without an origin, a job's scope is that of earlier releases, so that it replaces their notifications. */
 function chooseScope(
   { clusterUid }: Cluster,
   { news, jobs, replaces }: Notice,
 ): string {
   const job = replaces ?? (jobs.length === 1 ? jobs[0] : undefined);
   if (!job) {
-    const members = news === 'reminder' ? [] : jobs.map(formatJobKey).sort();
+    const members =
+      news === 'reminder'
+        ? []
+        : jobs
+            .map(each => `${formatJobKey(each)} ${getNoticeOrigin(each)}`)
+            .sort();
     return buildNotificationScope('jobs', clusterUid, ...members);
   }
   const { namespace, kind, name } = job;
+  const origin = getNoticeOrigin(job);
   return (
     replaces?.record.notified?.group ??
-    buildNotificationScope('series', clusterUid, namespace, `${kind}/${name}`)
+    buildNotificationScope(
+      'series',
+      clusterUid,
+      namespace,
+      `${kind}/${name}`,
+      ...(origin ? [origin] : []),
+    )
   );
 }
 

@@ -75,7 +75,8 @@ export function findSilentChange(job: CheckedJob): JobNotice | undefined {
   )
     return { ...notified, failureCount: results.failureCount };
   const { at = '', failureCount = 0 } = notified ?? {};
-  const healthy = { owner, state: 'Healthy', at } as const;
+  const origin = getNoticeOrigin(job);
+  const healthy = { owner, state: 'Healthy', at, origin } as const;
   if (hasRecovered(job) && (kind === 'Template' || notified?.owner !== owner))
     return { ...healthy, failureCount };
   const isRepaired =
@@ -96,7 +97,16 @@ export function toNotified(job: CheckedJob, now: Date): JobNotice {
     subject: health.subject,
     at: now.toISOString(),
     failureCount: record.results.failureCount,
+    origin: getNoticeOrigin(job),
   };
+}
+
+/** Keeps a job's notifications from replacing those of a deleted job with its name. It stays as in the first one. */
+export function getNoticeOrigin(job: CheckedJob): string | undefined {
+  const { record, uid = '', creationTimestamp = '' } = job;
+  return record.notified
+    ? record.notified.origin
+    : `${uid} ${creationTimestamp}`;
 }
 
 export function countUntoldFailures({

@@ -123,5 +123,14 @@ it('tells a team that it gets an environment, and not of each change', async () 
       },
     ],
   ]);
+
+  // Only for the same environment does a notification replace the earlier one.
+  await apply('group:default/sales');
+  api.store.network.namespaceUid = 'created again';
+  await apply('group:default/sales');
+  const [first, second, third] = api.notifications.send.mock.calls.map(
+    ([{ payload }]) => payload.scope,
+  );
+  expect([second === first, third === first]).toEqual([true, false]);
   await api.stop();
 });

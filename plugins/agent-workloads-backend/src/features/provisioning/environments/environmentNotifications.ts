@@ -50,10 +50,14 @@ export async function notifyOwnerChange(
   await sendOrWarn(services, { cluster, namespace }, async () => {
     const getName = await members.loadDisplayNames([by, owner]);
     const query = new URLSearchParams({ cluster, namespace });
+    // A deleted environment can have had the same name, and the caches may lack the new one.
+    const { network } = getClusterOrThrow(services.clusters, cluster);
+    const { uid = '' } =
+      (await network.readNamespace(namespace))?.metadata ?? {};
     await notifications.send({
       to: previousOwner ? [owner, previousOwner] : owner,
       except: by,
-      scope: buildNotificationScope('environment', cluster, namespace),
+      scope: buildNotificationScope('environment', cluster, namespace, uid),
       topic: 'environment-given',
       link: `/agent-workloads?${query}`,
       title: `${getName(by)} gave ${getName(owner)} the environment ${title}`,

@@ -4,8 +4,9 @@ export interface Connection {
   namespace: string;
   /** Set if an entry with this pattern connects the namespace. */
   pattern?: string;
-  /** Set with `pattern`. It tells a namespace from a deleted one with the same name. */
+  /** Set with `pattern`. This and the next tell a namespace from a deleted one with the same name. */
   namespaceUid?: string;
+  namespaceCreatedAt?: string;
   /** With `pattern`: the title in the Namespace's annotation. */
   title?: string;
   owner: string;
