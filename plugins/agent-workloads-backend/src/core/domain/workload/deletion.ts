@@ -37,15 +37,12 @@ export function findLogWait(observed: ObservedWorkload): LogWait | undefined {
 
 /** True if the deletion of the workload has ended its run, or is about to. */
 export function isEndedByDeletion({
-  workload: { metadata },
+  workload,
   run,
+  stop,
 }: ObservedWorkload): boolean {
-  if (!metadata.deletionTimestamp) return false;
-  if (!run?.ended) return true;
-  return (
-    run.shutdown !== undefined &&
-    Date.parse(run.finishedAt ?? '') >= Date.parse(metadata.deletionTimestamp)
-  );
+  if (!workload.metadata.deletionTimestamp) return false;
+  return !run?.ended || (run.shutdown !== undefined && !stop);
 }
 
 /** `kubectl delete --cascade=orphan` leaves the Workflow running. Kubernetes removes its owner, and then that finalizer. */
