@@ -197,7 +197,7 @@ function RunFacts(props: Props & { namesPipeline: boolean }) {
     ),
     workload.schedule && (
       <Link to={links.schedule({ ...workload, name: workload.schedule })}>
-        {t('workload.meta.scheduled')}
+        {t(`workload.meta.${workload.isRunNow ? 'runNow' : 'scheduled'}`)}
       </Link>
     ),
     hasTrigger(workload) ? (
