@@ -5,16 +5,16 @@ import type {
   ScaffolderService,
 } from '@backstage/plugin-scaffolder-node';
 import type { JsonObject } from '@backstage/types';
-import type {
-  ApprovalRequest,
-  LaunchPreview,
-  WorkloadRef,
+import {
+  type ApprovalRequest,
+  type LaunchPreview,
+  PHRASES,
+  type WorkloadRef,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import {
   createIdempotencyKey,
   requireValidPreview,
   buildWorkloadPath,
-  PHRASES,
 } from '../actions/launch';
 import {
   getInitiatorOptions,
