@@ -1,3 +1,4 @@
+import type { Insights } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { expect } from 'vitest';
 import type { Answers } from './answers';
 import { CONNECTED } from './connectedRuns/story';
@@ -5,7 +6,7 @@ import {
   withoutOpaChanges,
   type Notification,
 } from './policies/expectedChanges';
-import { BEFORE_0_4, UP_TO_0_4 } from './releases';
+import { BEFORE_0_4, UP_TO_0_4, UP_TO_0_5 } from './releases';
 
 /** Words that the portal finds anew for each answer, and what it writes when it asks the policy or a Git server again. */
 const MADE_ANEW = new Set([
@@ -185,6 +186,31 @@ function withMoreReasons(answer: unknown) {
   });
 }
 
+/** Insights now also counts outside runs without a gate. They add runs, failures and rows, and their cost is unknown. */
+function expectMoreRuns(recorded: Insights, now: Insights): void {
+  const expected: Insights = JSON.parse(
+    JSON.stringify(recorded),
+    (key, value) => {
+      if (['runs', 'failed', 'pipelineCount', 'teamCount'].includes(key))
+        return expect.toSatisfy((count: number) => count >= value);
+      return key === 'isCostLowerBound' && !value ? undefined : value;
+    },
+  );
+  expect
+    .soft({
+      ...now,
+      pipelines: recorded.pipelines.map(({ namespace, pipeline }) =>
+        now.pipelines.find(
+          row => row.namespace === namespace && row.pipeline === pipeline,
+        ),
+      ),
+      teams: recorded.teams.map(({ owner }) =>
+        now.teams.find(row => row.owner === owner),
+      ),
+    })
+    .toMatchObject(expected);
+}
+
 /** Compares today's answers with those of the recording `file`. */
 export function expectSameAnswers(
   file: string,
@@ -200,6 +226,10 @@ export function expectSameAnswers(
     const expected = withMoreReasons(
       withoutReversedReplay(file, path, compared(updated(file, answer))),
     );
+    if (path.endsWith('/insights') && !UP_TO_0_5.includes(file)) {
+      expectMoreRuns(expected, compared(now[path]));
+      continue;
+    }
     expect
       .soft({ [path]: compared(now[path]) })
       .toMatchObject({ [path]: withMoreFiles(path, expected) });
