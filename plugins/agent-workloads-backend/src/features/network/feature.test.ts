@@ -244,11 +244,11 @@ describe("after the platform's key has changed", () => {
 
   it("doesn't apply the trial to a later environment of the same name", async () => {
     await api.clock.jump(60_000);
-    const environment = anEnvironment({ s3_endpoint: 'https://s3.example' });
+    const later = anEnvironment({ s3_endpoint: 'https://s3.example' });
     const creationTimestamp = api.clock.now().toISOString();
     api.store.put({
-      ...environment,
-      metadata: { ...environment.metadata, uid: 'new', creationTimestamp },
+      ...later,
+      metadata: { ...later.metadata, uid: 'new', creationTimestamp },
     });
     const { items } = await get('/environments');
     expect(items).toHaveLength(1);
