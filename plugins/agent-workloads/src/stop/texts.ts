@@ -21,7 +21,7 @@ export const stopMessages = {
     'Nothing changed, because you have already stopped this for the same reason. That stop is still in force.',
   stays: 'This stays stopped until the other stops are released too.',
   effect:
-    'Unfinished runs are terminated immediately. Nothing can launch, be approved or execute until the stop is released. Runs at a gate keep waiting and can still be rejected, unless the gate has a duration. Clients are told to wait, even if their request is approved.',
+    'Unfinished runs are terminated immediately, and a step that ignores the signal may lose its log. Nothing can launch, be approved or execute until the stop is released. Runs at a gate keep waiting and can still be rejected, unless the gate has a duration. Clients are told to wait, even if their request is approved.',
   calls:
     'The stop also covers the runs in this namespace that may call the pipeline, for example with templateRef.',
   argo: 'Actions and template tasks that are already running are not stopped. Cancel such tasks on their own pages: Retry then checks their approval steps again. Runs that started outside Backstage aren’t ended either: the stop holds their approvals, but they can still be resumed in Argo.',
