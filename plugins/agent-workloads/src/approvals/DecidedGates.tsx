@@ -1,6 +1,9 @@
 import { useCallback } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
-import type { DecidedGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  type DecidedGate,
+  isRequestId,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { findRowValues } from '../list/findRowValues';
 import { NoMatches } from '../list/NoMatches';
 import { type RowRun, RunLines } from '../list/RunLines';
@@ -68,19 +71,18 @@ function Decisions(props: { gates: readonly DecidedGate[]; search: string }) {
         const state = gate.standing ?? gate.outcome;
         const hasOtherAttempts =
           attempt > 1 ||
-          state === 'SentBack' ||
+          (state === 'SentBack' && !isRequestId(gate.name)) ||
           gates.some(
             other =>
               other.uid === gate.uid &&
               other.name === gate.name &&
               other.attempt > 1,
           );
-        const by = t(
-          gate.isBypassed ? 'approvals.rejectedBy' : 'approvals.by',
-          {
-            people: gate.by.join(', '),
-          },
-        );
+        const decided =
+          state === 'Revoked' ? 'approvals.approvedBy' : 'approvals.by';
+        const by = t(gate.isBypassed ? 'approvals.rejectedBy' : decided, {
+          people: gate.by.join(', '),
+        });
         return (
           <ListRowFrame
             key={[gate.uid, attempt, nodeId, gate.at].join('/')}

@@ -25,6 +25,7 @@ export const approvalMessages = {
   yours: 'Assigned to you',
   rejectedBy: 'rejected by {{people}}, without effect',
   by: 'by {{people}}',
+  approvedBy: 'had been approved by {{people}}',
   requestedBy: 'requested by {{person}}',
   attempt: 'Attempt {{attempt}}',
   filter: { by: 'Decided by', outcome: 'Outcome' },

@@ -57,7 +57,7 @@ export const GateSummary = (props: {
     <div className={classes.root}>
       {!isOpen && (
         <p>
-          {props.showsState && (
+          {(props.showsState || gate.standing === 'Changed') && (
             <>
               <GateStateLabel state={gate.standing ?? gate.state} />{' '}
             </>

@@ -6,12 +6,13 @@ import { renderPages } from '../__testUtils__';
 
 const LOSS = 'The logs of 2 steps won’t be in History.';
 
-async function openDialog(action: RegExp) {
+async function openDialog(action: RegExp, change = {}) {
   const run = aWorkload(Date.now(), {
     phase: 'Running',
     state: 'Running',
     gates: [],
     gateHistory: [],
+    ...change,
   });
   await renderPages(`/${run.cluster}/${run.namespace}/${run.name}/details`, {
     workloads: [run],
@@ -41,6 +42,15 @@ it('says if it couldn’t check, and still lets the user delete', async () => {
   await waitFor(() =>
     expect(dialog.getByRole('button', { name: 'Delete' })).toBeEnabled(),
   );
+});
+
+it('says that deleting an approved request revokes it', async () => {
+  const dialog = await openDialog(/^Delete/, {
+    name: 'approval-0123456789abcdef',
+    phase: 'Completed',
+    state: 'Completed',
+  });
+  expect(await within(dialog).findByText(/revokes its approval/)).toBeVisible();
 });
 
 it('says that a terminated step may lose its log', async () => {

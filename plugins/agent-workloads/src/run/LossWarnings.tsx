@@ -1,5 +1,6 @@
 import {
   isFinalPhase,
+  isRequestId,
   LOG_WAIT_MINUTES,
   type WorkloadSummary,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -11,6 +12,11 @@ import { useDeletionLoss } from './useDeletionLoss';
 
 /** Each check is a request. */
 const MAX_CHECKED = 25;
+
+const mayHaveApproval = ({ name, state, gateOutcome }: WorkloadSummary) =>
+  isRequestId(name) &&
+  !gateOutcome &&
+  (state === 'Completed' || state === 'Running');
 
 type Props = {
   runs: readonly WorkloadSummary[];
@@ -41,6 +47,7 @@ function DeletionLoss({ runs, getName }: Props) {
   const items = data.flatMap(({ run, dataLoss = [t('control.loss.failed')] }) =>
     dataLoss.map(text => (runs.length > 1 ? `${getName(run)}: ${text}` : text)),
   );
+  if (runs.some(mayHaveApproval)) items.push(t('control.loss.revokes'));
   if (runs.length > MAX_CHECKED)
     items.push(t('control.loss.limit', { number: String(MAX_CHECKED) }));
   return (

@@ -52,6 +52,8 @@ export const controlMessages = {
     wait: 'The deletion waits up to {{minutes}} minutes for the logs of running steps. A log that isn’t stored by then is lost.',
     removal:
       'Waits up to {{minutes}} minutes for their exit handlers and logs. A log that isn’t stored by then is lost.',
+    revokes:
+      'Deleting an approved request revokes its approval, unless its actions have already run. Its client must then ask again.',
     killed:
       'A step that ignores the signal to stop is killed, and its log may then be lost.',
   },

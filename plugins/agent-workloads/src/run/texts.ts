@@ -36,6 +36,7 @@ export const workloadMessages = {
     created: 'Created',
     archived: 'in History',
     byApproved: 'approved by {{people}}',
+    byChanged: 'approved with changes by {{people}}',
     byAnswered: 'answered by {{people}}',
     autoApproved: 'auto-approved',
     where: 'Environment',

@@ -43,6 +43,12 @@ export function ReleaseDialog(props: { stop: EmergencyStop; onClose(): void }) {
       onConfirm={release}
       onClose={onClose}
     >
+      {others.length > 0 && (
+        <div>
+          {t('stop.releaseOne', { scope: formatScope(t, stop) })}{' '}
+          <bdi>{stop.reason}</bdi>
+        </div>
+      )}
       <OtherStops stops={others} title={t('stop.stays')} />
       {others.length === 0 && (
         <div>{t('stop.releaseEffect', { scope: formatScope(t, stop) })}</div>

@@ -112,7 +112,7 @@ it('says before a release that another stop keeps the scope stopped', async () =
   const other = aStop({ id: 's2', reason: 'A leaked key', canRelease: false });
   await render('', { items: [aStop({ scope: SCOPE }), other] }, HELD);
   await press('Release');
-  await screen.findByLabelText('Revoke all 5 first');
+  await screen.findByLabelText('Revoke all 5 held approvals first');
   const dialog = screen.getByRole('dialog');
   expect(dialog).toHaveTextContent(/stays stopped.*A leaked key/);
   expect(dialog).not.toHaveTextContent(/work again|will reach/);
@@ -232,7 +232,9 @@ it('revokes held approvals before a release, and then offers to run the ended ru
     },
   );
   await press('Release');
-  await userEvent.click(await screen.findByLabelText('Revoke all 5 first'));
+  await userEvent.click(
+    await screen.findByLabelText('Revoke all 5 held approvals first'),
+  );
   expect(api.sent('/release')).toEqual([]);
   // The page that opens after the release loads the stops again.
   items[0] = released;

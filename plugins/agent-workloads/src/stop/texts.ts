@@ -19,6 +19,7 @@ export const stopMessages = {
     'This is already stopped. If you add a stop, it must be released too.',
   repeated:
     'Nothing changed, because you have already stopped this for the same reason. That stop is still in force.',
+  releaseOne: 'This releases one stop of {{scope}}:',
   stays: 'This stays stopped until the other stops are released too.',
   effect:
     'Unfinished runs are terminated immediately, and a step that ignores the signal may lose its log. Nothing can launch, be approved or execute until the stop is released. Runs at a gate keep waiting and can still be rejected, unless the gate has a duration. Clients are told to wait, even if their request is approved.',
@@ -83,8 +84,8 @@ export const stopMessages = {
       '{{count}} held approval will reach its client, unless the policy now denies it, or requires a person for an auto-approval.',
     frees_other:
       '{{count}} held approvals will reach their clients, unless the policy now denies them, or requires a person for an auto-approval.',
-    revokeFirst_one: 'Revoke it first',
-    revokeFirst_other: 'Revoke all {{count}} first',
+    revokeFirst_one: 'Revoke the held approval first',
+    revokeFirst_other: 'Revoke all {{count}} held approvals first',
     keeps_one:
       '{{count}} approval that a client has already received won’t be revoked.',
     keeps_other:

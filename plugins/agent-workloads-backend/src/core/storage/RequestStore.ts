@@ -41,6 +41,8 @@ export interface StoredRequest {
   deletedAt?: string;
   /** True if all its actions were seen to be done before its run had ended. */
   isCarriedOut?: boolean;
+  /** True if it leaves nothing for its client to do. */
+  isRunByBackend?: boolean;
   webhook?: string;
   delivery: WebhookDelivery;
 }
@@ -83,6 +85,7 @@ const COLUMNS_WITHOUT_CONTENT = [
   ...(['webhook_since', 'webhook_due', 'webhook_problem'] as const),
   ...(['caller', 'metadata', 'warnings', 'deleted_by', 'deleted_at'] as const),
   'is_carried_out' as const,
+  'is_run_by_backend' as const,
 ];
 const MAX_DUE_WEBHOOKS = 200;
 
@@ -215,6 +218,7 @@ export class RequestStore {
         deletedBy: row.deleted_by ?? undefined,
         deletedAt: row.deleted_at ?? undefined,
         isCarriedOut: Boolean(row.is_carried_out),
+        isRunByBackend: Boolean(row.is_run_by_backend),
         webhook: row.webhook ?? undefined,
         delivery: {
           event: row.webhook_event ?? undefined,

@@ -1,17 +1,15 @@
+import type { RevokeServices } from '../../core/api/control/services';
 import type { CoreServices } from '../../core/wiring/createCoreServices';
 
-export type EmergencyStopServices = Pick<
-  CoreServices,
-  | 'callers'
-  | 'clock'
-  | 'clusterClients'
-  | 'clusters'
-  | 'db'
-  | 'execution'
-  | 'history'
-  | 'liveWorkloads'
-  | 'namespacePermissions'
-  | 'repairs'
-  | 'revocations'
-  | 'stops'
->;
+export type EmergencyStopServices = RevokeServices &
+  Pick<
+    CoreServices,
+    | 'callers'
+    | 'clusterClients'
+    | 'clusters'
+    | 'db'
+    | 'liveWorkloads'
+    | 'namespacePermissions'
+    | 'repairs'
+    | 'stops'
+  >;

@@ -14,6 +14,7 @@ import { computeDigest } from '../../core/domain/digest';
 import { getEffectiveVotes } from '../../core/domain/gate/evaluateGate';
 import { readSelection } from '../../core/domain/gate/selection';
 import {
+  GATE_STATE_TITLES,
   findGateOutcome,
   getShownGateState,
 } from '../../core/domain/gate/shownState';
@@ -42,13 +43,6 @@ const LONG_RUN_THRESHOLD_MS = 60_000;
 const RESULT_TITLES: Partial<Record<ShownState, string>> = {
   Differs: 'Check the outputs',
   NothingFound: 'Nothing found',
-};
-
-const GATE_TITLES: Partial<Record<ShownGateState, string>> = {
-  Changed: 'Approved with changes',
-  NothingApproved: 'No action approved',
-  SentBack: 'Sent back',
-  TimedOut: 'Expired',
 };
 
 /** An answer may be no, but it is no failure. */
@@ -162,7 +156,11 @@ export function buildResultNotification(
       severity: PASSING_STATES.includes(shown) ? 'normal' : 'high',
       // Backstage would show a green tick, although the answer may be no.
       ...(shown === 'Answered' && { icon: 'chat' }),
-      title: formatNotificationTitle(GATE_TITLES[shown] ?? shown, run, gate),
+      title: formatNotificationTitle(
+        GATE_STATE_TITLES[shown] ?? shown,
+        run,
+        gate,
+      ),
       description: joinSentences([
         task && 'Select Retry to continue your task',
         gate.state !== 'Approved' && describeEarlyActions(items),
@@ -219,7 +217,7 @@ function buildRunResultPayload(
   const stopper = shown === 'Stopped' && run.status.stopRequest?.by;
   const { phase, status } = run;
   const outcome = findGateOutcome(computeStanding({ ...status, phase }), gates);
-  const title = outcome ? GATE_TITLES[outcome] : RESULT_TITLES[shown];
+  const title = outcome ? GATE_STATE_TITLES[outcome] : RESULT_TITLES[shown];
   return {
     link: buildWorkloadLink(run),
     topic: 'run-result',

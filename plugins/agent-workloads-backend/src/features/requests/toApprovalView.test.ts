@@ -114,7 +114,9 @@ it('does not claim that an action without a record never ran', () => {
 it('passes on the changes of an approver who sent it back', () => {
   const selection = { excluded: ['old'] };
   const outcome = { state: 'Rejected', by: [ADAM], sentBack: true, selection };
-  expect(answer({ gate: { state: 'Rejected', outcome } })).toMatchObject({
+  expect(
+    answer({ gate: { state: 'Rejected', standing: 'SentBack', outcome } }),
+  ).toMatchObject({
     state: 'SentBack',
     changes: selection,
     actions: [],

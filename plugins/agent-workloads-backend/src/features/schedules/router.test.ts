@@ -590,7 +590,7 @@ describe('POST /schedules/…/runs', () => {
     const { status, body } = await runNow('another-click');
     expect(status).toBe(409);
     expect(body.error.message).toBe(
-      `Nothing was launched, because the schedule has already launched ${name} in this minute. Try again in 40 s`,
+      `Nothing was launched, because a schedule of this name has already launched ${name} in this minute. Try again in 40 s`,
     );
     expect(api.store.workloads.list()).toHaveLength(1);
     await api.clock.advance(40_000);

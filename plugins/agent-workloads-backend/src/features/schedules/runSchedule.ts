@@ -103,7 +103,7 @@ function listScheduleRuns({
 
 function describeDuplicate(run: string, now: Date): string {
   const wait = getNextMinute(now).getTime() - now.getTime();
-  return `Nothing was launched, because the schedule has already launched ${run} in this minute. Try again in ${Math.ceil(wait / 1000)} s`;
+  return `Nothing was launched, because a schedule of this name has already launched ${run} in this minute. Try again in ${Math.ceil(wait / 1000)} s`;
 }
 
 function assertConcurrencyAllowed(

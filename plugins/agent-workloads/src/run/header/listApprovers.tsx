@@ -13,9 +13,10 @@ export function listApprovers(
 ): JSX.Element[] {
   return gates
     .flatMap(gate => {
-      const { outcome, standing = gate.state } = gate;
-      const state = standing === 'Changed' ? 'Approved' : standing;
-      if (!outcome || (state !== 'Approved' && state !== 'Answered')) return [];
+      const { outcome, standing: state = gate.state } = gate;
+      const hasPassed =
+        state === 'Approved' || state === 'Changed' || state === 'Answered';
+      if (!outcome || !hasPassed) return [];
       const people = outcome.by.filter(by => by !== 'policy');
       const text =
         people.length > 0

@@ -2,11 +2,13 @@ import {
   isRequestId,
   type RequestResult,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import type { StoredRequest } from '../../storage/RequestStore';
 import type { WorkloadRef } from '../permissions/resource';
 import type { LiveWorkload } from '../read/LiveWorkloads';
 import { toArchivedResource } from '../read/WorkloadSnapshot';
 import type { CallContext } from '../callers/CallerResolver';
-import type { ControlServices } from './services';
+import { notifyRevoked } from './notifyRevoked';
+import type { ControlServices, RevokeServices } from './services';
 import {
   resolveCaller,
   readAuthorized,
@@ -57,14 +59,12 @@ export async function deleteWorkload(
 
 /** From now on, these requests answer as if somebody had deleted their workloads. */
 export async function revokeApprovals(
-  {
-    clock,
-    execution,
-    revocations,
-  }: Pick<ControlServices, 'clock' | 'execution' | 'revocations'>,
+  services: RevokeServices,
   workloads: ReadonlyArray<Record<'cluster' | 'name' | 'uid', string>>,
   by: string,
 ): Promise<void> {
+  const { clock, execution, logger, revocations } = services;
+  const requests: StoredRequest[] = [];
   const at = clock.now().toISOString();
   try {
     // The copy comes first, because a call that is repeated after a crash skips what the database has.
@@ -77,7 +77,17 @@ export async function revokeApprovals(
       );
     }
   } finally {
-    for (const { name, uid } of workloads)
+    for (const { name, uid } of workloads) {
+      const request = await execution.requests.get(name);
       await execution.requests.recordDeletion(name, uid, by, at);
+      if (request?.workloadUid === uid) requests.push(request);
+    }
   }
+  // A revocation must neither wait for notifications nor fail because of them.
+  for (const request of requests)
+    void notifyRevoked(services, request, by).catch(error =>
+      logger.warn(
+        `Failed to notify of the revocation of ${request.id}: ${error}`,
+      ),
+    );
 }

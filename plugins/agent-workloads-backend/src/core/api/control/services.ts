@@ -1,21 +1,29 @@
 import type { CoreServices } from '../../wiring/createCoreServices';
 
-export type ControlServices = Pick<
+export type RevokeServices = Pick<
   CoreServices,
-  | 'admit'
-  | 'approverValidator'
-  | 'authorSources'
-  | 'callers'
   | 'clock'
-  | 'clusters'
   | 'execution'
   | 'history'
-  | 'launchKeys'
-  | 'liveWorkloads'
-  | 'repairs'
-  | 'replacementSources'
+  | 'logger'
+  | 'members'
+  | 'notifications'
   | 'revocations'
-  | 'roles'
-  | 'settings'
-  | 'targets'
 >;
+
+export type ControlServices = RevokeServices &
+  Pick<
+    CoreServices,
+    | 'admit'
+    | 'approverValidator'
+    | 'authorSources'
+    | 'callers'
+    | 'clusters'
+    | 'launchKeys'
+    | 'liveWorkloads'
+    | 'repairs'
+    | 'replacementSources'
+    | 'roles'
+    | 'settings'
+    | 'targets'
+  >;

@@ -2,7 +2,10 @@ import type {
   DecidedGate,
   ShownGateState,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { classifyResolution } from '../../domain/gate/shownState';
+import {
+  classifyResolution,
+  GATE_STATE_TITLES,
+} from '../../domain/gate/shownState';
 import { maskLoopItems } from '../../domain/run/masking/loopItems';
 import type { AttemptRecord } from '../../storage/history/History';
 import type { GateServices } from './services';
@@ -138,12 +141,14 @@ export async function searchDecisions<T extends ShownDecision>(
     const matchesLive = createTermFilter(term, view);
     found = found.filter(({ gate, values, run }) => {
       const { uid, attempt, answers = {} } = gate;
+      const shown = gate.standing ?? gate.outcome;
       const texts = [
         gate.objective,
         gate.name,
         gate.pipeline,
         view.getTitle(gate),
         gate.gateName,
+        GATE_STATE_TITLES[shown] ?? shown,
         gate.target,
         ...[gate.requester, ...gate.by].flatMap(getPerson),
       ];

@@ -136,6 +136,7 @@ it('filters the decided gates by person and outcome', async () => {
       ({ name }: DecidedGate) => name,
     );
   expect(await find('by=User:default/Linus')).toEqual(['run-4', 'run-3']);
+  expect(await find('q=sent back')).toEqual(['run-3']);
   expect(await find('q=linus')).toEqual(['run-4', 'run-3']);
   expect(await find('shown=Rejected')).toEqual(['run-2']);
   expect(await find('shown=SentBack&shown=Approved')).toEqual([

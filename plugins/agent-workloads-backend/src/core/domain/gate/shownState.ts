@@ -15,6 +15,14 @@ type Gate = Pick<
   'state' | 'resolution' | 'proposalDigest' | 'policy' | 'nothingFound'
 >;
 
+/** How people read the states whose names aren't words. */
+export const GATE_STATE_TITLES: Partial<Record<ShownGateState, string>> = {
+  Changed: 'Approved with changes',
+  NothingApproved: 'No action approved',
+  SentBack: 'Sent back',
+  TimedOut: 'Expired',
+};
+
 /** What was decided at a gate, even if the run has yet to act on it. */
 export function classifyResolution(
   gate: Gate,
