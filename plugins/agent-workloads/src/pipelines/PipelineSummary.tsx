@@ -89,7 +89,9 @@ export function PipelineSummary({ pipeline }: { pipeline: PipelineView }) {
 function Launchers({ launchers = [] }: PipelineView) {
   const t = useText();
   const lists = launchers.map(list =>
-    list.map(each => formatLauncher(t, each)).join(t('launch.terms.or')),
+    [...new Set(list)]
+      .map(each => formatLauncher(t, each))
+      .join(t('launch.terms.or')),
   );
   return <RefText text={lists.join(t('pipelines.launchers.also'))} />;
 }

@@ -179,7 +179,11 @@ export class BatchStore {
         .orWhere(other =>
           applyFilter(
             other,
-            narrowFilter(others, SCOPE_COLUMNS, 'environment'),
+            narrowFilter(
+              others,
+              [...SCOPE_COLUMNS, 'created_at'],
+              'environment',
+            ),
           ),
         )
         .orWhereExists(runs),

@@ -96,7 +96,7 @@ export async function readVisibleBatch(
 
 /** A target without a workload has the permissions of the one that the creator would launch. */
 function getPlannedResource(
-  { launch, createdBy }: BatchRecord,
+  { launch, createdBy, createdAt }: BatchRecord,
   { target: { name } }: TargetProgress,
 ): WorkloadResource {
   const { cluster, namespace, pipeline, owner = createdBy } = launch;
@@ -108,5 +108,6 @@ function getPlannedResource(
     requester: createdBy,
     pipeline: pipeline.name,
     privateKind: 'environment',
+    createdAt,
   };
 }

@@ -1,4 +1,5 @@
 import {
+  LOG_WAIT_MINUTES,
   type WorkloadDetail,
   ANNOTATIONS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -134,6 +135,9 @@ async function start(
       (await call('get', query).expect(200)).body,
     async delete() {
       await call('delete', '?uid=workload-uid-1');
+      await settle();
+      // The deletion waits for the log of a running step.
+      await api.clock.advance(LOG_WAIT_MINUTES * 60_000);
       await settle();
       expect(store.workloads.get(KEY)).toBeUndefined();
     },

@@ -29,7 +29,7 @@ it('tells the requester who revoked the approval', async () => {
       to: 'user:default/rita',
       title: 'Revoked: Drop the table',
       description: expect.stringMatching(/^Petra Lind revoked/),
-      link: '/agent-workloads/prod/asks/approval-1',
+      link: '/agent-workloads/prod/asks/approval-1?uid=u1',
     },
   ]);
 });

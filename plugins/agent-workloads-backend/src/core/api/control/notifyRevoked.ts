@@ -1,4 +1,3 @@
-import { buildWorkloadPath } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { StoredRequest } from '../../storage/RequestStore';
 import type { RevokeServices } from './services';
 
@@ -26,6 +25,6 @@ export async function notifyRevoked(
     severity: 'high',
     title: `Revoked: ${run.spec.objective}`,
     description: `${getName(by)} revoked the approval. If you still need it, ask again.`,
-    link: buildWorkloadPath({ cluster, namespace, name }),
+    link: `/agent-workloads/${cluster}/${namespace}/${name}?uid=${run.workloadUid}`,
   });
 }

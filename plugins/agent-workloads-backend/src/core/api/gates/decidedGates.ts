@@ -267,7 +267,9 @@ function selectReadable(
     `case cluster_uid ${cases} end as cluster`,
     clusters.flat(),
   );
-  const query = services.db.from(gates.select('*', cluster).as('gates'));
+  const query = services.db.from(
+    gates.select('*', cluster, 'opened_at as created_at').as('gates'),
+  );
   applyFilter(query, filter);
   return query;
 }

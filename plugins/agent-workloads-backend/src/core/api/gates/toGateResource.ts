@@ -10,5 +10,12 @@ export function toGateResource(
   gate: GateEvaluation,
 ): WorkloadResource {
   const { namespace, name } = gate.input.workload;
-  return { cluster, namespace, name, pipeline, ...readGateAccess(gate) };
+  return {
+    cluster,
+    namespace,
+    name,
+    pipeline,
+    createdAt: gate.openedAt,
+    ...readGateAccess(gate),
+  };
 }

@@ -33,6 +33,8 @@ export interface WorkloadResource extends WorkloadRef {
   privateKind?: 'environment' | 'request';
   /** The users and groups whom its gates have asked, in lower case, and `service:SUBJECT` if a service requested it. */
   readers?: readonly string[];
+  /** When an archived run was created. One that is older than its namespace or pipeline belongs to an earlier one of that name. */
+  createdAt?: string;
 }
 
 /** Workloads in the permission framework. */

@@ -153,5 +153,6 @@ export function toArchivedResource(record: AttemptRecord): WorkloadResource {
     pipeline: record.pipeline.name,
     privateKind: getPrivateKind(getArchivedKind(record), record.spec),
     readers: listRecordReaders(record),
+    createdAt: record.createdAt,
   };
 }

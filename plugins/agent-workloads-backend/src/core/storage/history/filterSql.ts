@@ -52,6 +52,8 @@ export function applyFilter(
     query.whereRaw("coalesce(private_kind, '') = ?", [filter.privateKind]);
   else if ('createdSince' in filter)
     query.where('created_at', '>=', filter.createdSince);
+  else if ('ownedSince' in filter)
+    query.where('created_at', '>=', filter.ownedSince);
   else if ('createdUntil' in filter)
     query.where('created_at', '<=', filter.createdUntil);
   else if ('beganSince' in filter)

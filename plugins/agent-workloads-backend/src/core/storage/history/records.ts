@@ -145,6 +145,8 @@ export type HistoryFilter =
   /** Times in the API server's format. */
   | { createdSince: string }
   | { createdUntil: string }
+  /** Like `createdSince`, for when a team's namespace or pipeline was created. Rows without such a time, such as daily sums, match. */
+  | { ownedSince: string }
   /** By when the latest attempt began. */
   | { beganSince: string }
   | { beganUntil: string }

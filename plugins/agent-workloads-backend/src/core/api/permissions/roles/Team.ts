@@ -18,10 +18,14 @@ export interface Team extends NamespaceRef {
   connection?: Connection;
   owner?: string;
   operators: readonly string[];
+  /** Older runs are from an earlier namespace of this name, so the roles don't apply to them. */
+  since?: string;
   /** Those of an environment. A connection has them for each template. */
   launchers: readonly string[];
   /** The owner that a pipeline of an environment names. */
   findPipelineOwner(template: TemplateName): string | undefined;
+  /** When a pipeline was created. Its owner has no role in older runs. */
+  findPipelineCreation(name: string): string | undefined;
   listPipelineOwners(): Array<{ pipeline: string; owner: string }>;
 }
 
@@ -40,7 +44,10 @@ export function readTeam(
     connection,
     owner: connection?.owner ?? owner,
     operators: connection?.operators ?? [],
+    since: connection?.ownedSince ?? environment?.metadata.creationTimestamp,
     launchers,
+    findPipelineCreation: name =>
+      store?.templates.get({ namespace, name })?.metadata.creationTimestamp,
     // A ClusterWorkflowTemplate is in every namespace, so its owner gets no role in any.
     findPipelineOwner: ({ name, kind }) =>
       kind === 'ClusterWorkflowTemplate'

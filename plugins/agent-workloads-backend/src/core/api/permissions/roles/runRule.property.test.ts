@@ -1,4 +1,5 @@
 import {
+  agentWorkloadLogReadPermission,
   agentWorkloadPermissions,
   ANNOTATIONS,
   LABELS,
@@ -19,6 +20,8 @@ import { Roles } from './Roles';
 
 const GROUPS = ['a', 'b', 'c', 'd_', 'dx'].map(name => `group:default/${name}`);
 const USERS = ['ada', 'bob'].map(name => `user:default/${name}`);
+/** Before the environment and its pipeline were created. */
+const EARLIER = '2026-11-01T12:00:00Z';
 const MANY = Array.from({ length: 20 }, (_, index) => `jobs-${index}`);
 
 function aCluster(): InMemoryClusterStore {
@@ -38,6 +41,7 @@ function aCluster(): InMemoryClusterStore {
         namespace,
         owner: namespace === 'jobs-0' ? 'group:default/B' : GROUPS[0],
         operators: ['group:default/c'],
+        ...(namespace === 'jobs-0' && { ownedSince: '2026-11-23T11:00:00Z' }),
       }),
     );
   return store;
@@ -48,6 +52,7 @@ const maybe = <T>(values: T[]) =>
 const runs = fc.record({
   namespace: fc.constantFrom('demo', 'jobs-0', 'jobs-1', 'gone'),
   pipeline: fc.constantFrom('owned', 'plain', 'approvals'),
+  createdAt: fc.constantFrom('2026-11-23T12:00:00Z', EARLIER),
   kind: fc.constantFrom('connected', 'environment', 'request'),
   owner: maybe([...GROUPS, ...USERS, 'ci']),
   requester: maybe([...USERS, 'User:default/Ada']),
@@ -87,7 +92,7 @@ function toRecord(
     pipeline: { name, kind: 'WorkflowTemplate' },
     phase: 'Completed',
     ended: true,
-    createdAt: '2026-11-23T12:00:00Z',
+    createdAt: run.createdAt,
     jobId: 'job',
     prefix: 'runs',
     spec: {
@@ -104,6 +109,41 @@ function toRecord(
     artifacts: [],
   };
 }
+
+it.each([
+  ['environment', 'demo', 'plain', 'group:default/a'],
+  ['pipeline', 'demo', 'owned', 'group:default/b'],
+  ['connected namespace', 'jobs-0', 'plain', 'group:default/b'],
+])(
+  'keeps the logs of an earlier %s of the same name from its owner',
+  (_, namespace, pipeline, group) => {
+    const store = aCluster();
+    const roles = new Roles(
+      { userEntityRef: 'user:default/ada', ownershipEntityRefs: [group] },
+      {
+        clusters: new Map([[store.name, store]]),
+        config: {
+          administrators: [],
+          approvals: { pipeline: 'approvals', services: [] },
+        },
+      },
+    );
+    const mayRead = (createdAt: string, owner = 'group:default/other') =>
+      roles.isAmong(
+        roles.listRunHolders(agentWorkloadLogReadPermission, {
+          cluster: 'embedded',
+          namespace,
+          name: 'run',
+          pipeline,
+          owner,
+          createdAt,
+        }),
+      );
+    expect(mayRead('2026-11-23T12:00:00Z')).toBe(true);
+    expect(mayRead(EARLIER)).toBe(false);
+    expect(mayRead(EARLIER, group)).toBe(true);
+  },
+);
 
 const databases = TestDatabases.create({ ids: ['SQLITE_3', 'POSTGRES_18'] });
 

@@ -47,6 +47,9 @@ const ROLES: Partial<Record<string, readonly Role[]>> = {
   [agentWorkloadRerunPermission.name]: ['operators'],
 };
 
+/** SQLite limits the depth of an expression, and counts each `or`. */
+const MAX_ALTERNATIVES = 100;
+
 /** Each gate names its approvers, and no role replaces that. */
 const isLeftToGate = (permission: string) =>
   permission === agentWorkloadGateDecidePermission.name;
@@ -63,17 +66,22 @@ export function listRunHolders(
   const isPublic = team.connection && !run.privateKind && !isRequest;
   if (isLeftToGate(permission) || (isPublic && roles.includes('everybody')))
     return EVERY_CALLER;
-  const template = run.pipeline ? { name: run.pipeline } : undefined;
+  const { pipeline: name = '', createdAt } = run;
+  const hasRole = (since = '') => !isRequest && (createdAt ?? since) >= since;
   // A user stays the owner of a request when somebody else repeats it.
   const isOwned = !isRequest || /^user:/i.test(run.owner ?? '');
   const owners = [
-    ...(isRequest ? [] : listOwners(team, template)),
-    ...(run.owner && isOwned ? [run.owner] : []),
-  ].filter(isUserOrGroup);
+    hasRole(team.since) && team.owner,
+    hasRole(team.findPipelineCreation(name)) &&
+      team.findPipelineOwner({ name }),
+    isOwned && run.owner,
+  ].flatMap(owner => (owner && isUserOrGroup(owner) ? owner : []));
   const holders = [
     ...owners,
     ...listRequesters(run),
-    ...(roles.includes('operators') && !isRequest ? team.operators : []),
+    ...(roles.includes('operators') && hasRole(team.since)
+      ? team.operators
+      : []),
     ...(roles.includes('readers') ? toReaderEntries(run, approvals) : []),
   ];
   return { lists: [holders], contacts: owners };
@@ -117,7 +125,7 @@ export function buildRunFilter(
     (roles.includes('operators') && includesLauncher(team.operators, caller));
   const shared: HistoryFilter[] = [
     ...whereOneOf('owner', refs),
-    ...whereInNamespaces(teams.filter(isMember)),
+    ...whereOwned(teams.filter(isMember)),
     ...teams.flatMap(team => wherePipelineIsOwned(team, caller)),
     ...(roles.includes('everybody') ? wherePublic(teams) : []),
   ];
@@ -169,13 +177,38 @@ function whereInNamespaces(teams: readonly Team[]): HistoryFilter[] {
 
 function wherePipelineIsOwned(team: Team, caller: Launcher): HistoryFilter[] {
   if (includesLauncher(listOwners(team), caller)) return [];
-  const pipelines = team
+  const anyOf = team
     .listPipelineOwners()
     .filter(({ owner }) => includesLauncher([owner], caller))
-    .map(({ pipeline }) => pipeline);
-  return whereOneOf('pipeline', pipelines).map(filter => ({
-    allOf: [...whereInNamespaces([team]), filter],
-  }));
+    .map(({ pipeline }) => ({
+      allOf: [
+        ...whereOneOf('pipeline', [pipeline]),
+        ...whereSince(team.findPipelineCreation(pipeline)),
+      ],
+    }));
+  return anyOf.length > 0
+    ? [{ allOf: [...whereInNamespaces([team]), { anyOf }] }]
+    : [];
+}
+
+/** The runs of these teams' namespaces, without those of earlier namespaces with their names. */
+function whereOwned(teams: readonly Team[]): HistoryFilter[] {
+  const groups = Array.from(
+    Map.groupBy(teams, each => each.since),
+    ([since, own]) => ({
+      allOf: [{ anyOf: whereInNamespaces(own) }, ...whereSince(since)],
+    }),
+  );
+  return Array.from(
+    Map.groupBy(groups, (_, index) =>
+      Math.floor(index / MAX_ALTERNATIVES),
+    ).values(),
+    anyOf => ({ anyOf }),
+  );
+}
+
+function whereSince(ownedSince: string | undefined): HistoryFilter[] {
+  return ownedSince ? [{ ownedSince }] : [];
 }
 
 /** The runs of an environment stay private if its name is later used for a connected namespace. */

@@ -10,6 +10,8 @@ export interface Connection {
   /** With `pattern`: the title in the Namespace's annotation. */
   title?: string;
   owner: string;
+  /** Set if the Namespace names its owner: when it was created. An earlier one of its name may have been another team's. */
+  ownedSince?: string;
   /** If true, the backend never writes to its Workflows. It then has no approvers, rules or templates, and shows all runs. */
   readOnly?: boolean;
   approvers: string[];

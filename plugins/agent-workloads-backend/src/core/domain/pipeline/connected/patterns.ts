@@ -38,7 +38,9 @@ export function findPattern(
 /** Undefined if the Namespace doesn't consent, or is an environment, whose templates the provisioner can change. */
 export function connectByPattern(
   { label, excludedNamespaces: _, ...entry }: ConnectionPattern,
-  namespace: Pick<ObjectMeta, 'name' | 'labels' | 'annotations'>,
+  namespace: Pick<ObjectMeta, 'name' | 'labels' | 'annotations'> & {
+    creationTimestamp?: string;
+  },
 ): Connection | undefined {
   const { name, labels = {} } = namespace;
   const consents =
@@ -46,12 +48,15 @@ export function connectByPattern(
     (label.value === undefined || labels[label.key] === label.value);
   if (!consents || labels[LABELS.environment] === 'true') return undefined;
   const title = namespace.annotations?.[ANNOTATIONS.title]?.trim();
+  const owner = readNamespaceOwner(namespace);
+  const ownedSince = owner && namespace.creationTimestamp;
   return replacePlaceholders({
     ...entry,
     ...(title && { title }),
     pattern: entry.namespace,
     namespace: name,
-    owner: readNamespaceOwner(namespace) ?? entry.owner,
+    owner: owner ?? entry.owner,
+    ...(ownedSince && { ownedSince }),
   });
 }
 
