@@ -587,7 +587,7 @@ describe('emergency stops', () => {
     await start();
     const own = (await stop(ADA, DEMO)).body;
     const other = (await stop(ADMINISTRATOR, DEMO)).body;
-    expect((await stop(ABE, DEMO)).body.id).toBe(own.id);
+    expect((await stop(ADA, DEMO)).body.id).toBe(own.id);
     expect((await release(ADA, other)).refusal).toBe(
       `Only ${ADMINISTRATOR} can release this stop`,
     );
