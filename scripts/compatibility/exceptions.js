@@ -12,6 +12,12 @@ const EXCEPTIONS = [
       'output of the action agent-workload:pull-request:prepare no longer has notes',
     ],
   },
+  {
+    upgradeStep: 'software-templates',
+    changes: [
+      String.raw`templates/pipeline-environment/template.yaml > storage now has the pattern ^(0|[0-9]+(\.[0-9]+)?(k|Ki|M|Mi|G|Gi|T|Ti)|[0-9]{9,}(\.[0-9]+)?)$`,
+    ],
+  },
 ];
 
 module.exports = { EXCEPTIONS };
