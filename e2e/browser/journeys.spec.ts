@@ -81,7 +81,7 @@ test('the log of a step grows until a person stops the run, and its last lines s
   await rita.getByRole('button', { name: 'Stop', exact: true }).click();
   await confirm(rita, 'Stop');
   await expect(rita.getByText(/^Stopped by/).first()).toBeVisible();
-  await expect(step(rita, 'Propose refunds Failed')).toBeVisible();
+  await expect(step(rita, 'Propose refunds Stopped')).toBeVisible();
   await expect(
     rita.getByRole('log', { name: 'Log of Propose refunds' }),
   ).toContainText('Read complaint');
