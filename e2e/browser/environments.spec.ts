@@ -2,6 +2,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { untilEntity, untilNoEntity } from './catalog';
 import { EmbeddedApi } from './EmbeddedApi';
 import { freshName } from './freshName';
+import { lose } from './lose';
 import { SHOP_URL, open, openTab, step, test } from './portal';
 import {
   choose,
@@ -151,8 +152,11 @@ test('a new environment runs Visual analysis, is in the catalog until it is remo
   await expect(row).toContainText('Completed');
 
   await open(petra, `/catalog/default/resource/${environment}`);
-  await petra.getByRole('button', { name: 'Test this environment' }).click();
-  await expect(petra.getByText('Testing…')).toBeVisible();
+  await lose(
+    petra,
+    () => petra.getByRole('button', { name: 'Test this environment' }).click(),
+    petra.getByText('Testing…'),
+  );
   await petra.getByRole('link', { name: 'Remove', exact: true }).click();
   await petra.getByRole('textbox', { name: /^Type the name/ }).fill(namespace);
   await createFrom(

@@ -1,7 +1,8 @@
-import { expect, type Locator, type Page, type Route } from '@playwright/test';
-import { isWaiting, Person } from '../Person';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { hasEnded, isWaiting, Person } from '../Person';
 import {
   applyLaunchableRefunds,
+  approve as approveGate,
   aRequester,
   ask,
   openGate,
@@ -10,21 +11,13 @@ import {
 } from './asking';
 import { EmbeddedApi } from './EmbeddedApi';
 import { freshName } from './freshName';
+import { API, FALSE_CLAIM, lose } from './lose';
 import { open, step, test } from './portal';
 import { choose, pick } from './templates';
 
-const API = '**/api/agent-workloads/**';
 const DEMO = 'embedded/agent-workloads-demo';
 const CRON_WORKFLOWS =
   '/apis/argoproj.io/v1alpha1/namespaces/team-platform/cronworkflows';
-const FALSE_CLAIM =
-  /wasn’t (saved|submitted)|Couldn’t|Can’t reach|outcome is unknown/;
-const LOSSES: Array<(route: Route) => Promise<void>> = [
-  route => route.abort('connectionreset'),
-  ...[502, 503, 504].map(
-    status => (route: Route) => route.fulfill({ status, body: '<html>' }),
-  ),
-];
 
 const button = (parent: Page | Locator, name: string) =>
   parent.getByRole('button', { name, exact: true });
@@ -34,30 +27,6 @@ async function confirm(parent: Page | Locator, name: string, label = name) {
   const page = 'page' in parent ? parent.page() : parent;
   await button(parent, name).first().click();
   await button(page.getByRole('dialog'), label).click();
-}
-
-let losses = 0;
-
-/** Lets a write reach the backend, and drops its first response, each time in another way. The page must then show `result`. */
-async function lose(
-  page: Page,
-  write: () => Promise<unknown>,
-  result: Locator,
-) {
-  const ids: string[] = [];
-  await page.route(API, async route => {
-    const id = route.request().headers()['write-id'];
-    if (!id || ids.push(id) > 1) return route.fallback();
-    await route.fetch();
-    return LOSSES[losses++ % LOSSES.length]?.(route);
-  });
-  await write();
-  await expect.poll(() => ids).toHaveLength(2);
-  expect(ids[1]).toBe(ids[0]);
-  await expect(page.getByRole('dialog')).toBeHidden();
-  await expect(result.first()).toBeVisible();
-  await expect(page.getByText(FALSE_CLAIM)).toBeHidden();
-  await page.unrouteAll({ behavior: 'wait' });
 }
 
 test('a page says what became of a write whose response was lost', async ({
@@ -212,7 +181,26 @@ test('a page says what became of a write whose response was lost', async ({
         () => confirm(petra, 'Suspend'),
         button(petra, 'Resume'),
       );
+      const job = new URL(petra.url()).pathname;
       await lose(petra, () => confirm(petra, 'Run now'), step(petra, 'dump'));
+
+      await open(petra, job);
+      await button(petra, 'Run now').first().click();
+      const dialog = petra.getByRole('dialog');
+      await dialog.getByLabel('Other past times').check();
+      await dialog.getByLabel('From').fill('2026-01-05');
+      await dialog.getByLabel('To (optional)').fill('2026-01-14');
+      await expect(dialog.getByText(/^10 of 10 selected/)).toBeVisible();
+      await lose(
+        petra,
+        () => button(dialog, 'Start backfill').click(),
+        petra.getByText('Backfill in progress'),
+      );
+      await lose(
+        petra,
+        () => confirm(petra, 'Stop backfill'),
+        petra.getByText(/^Backfill (is stopping|stopped)/),
+      );
     } finally {
       await cluster.delete(`${CRON_WORKFLOWS}/${name}`);
     }
@@ -283,6 +271,37 @@ test('a page says what became of a write whose response was lost', async ({
       adam,
       () => button(adam, 'Approve 1').click(),
       adam.getByText('Decision saved.'),
+    );
+  });
+
+  await test.step('a revocation', async () => {
+    const asked = await request();
+    await openGate(adam, asked.url);
+    await approveGate(adam);
+    await requester.until(asked.id, hasEnded);
+    await openGate(petra, asked.url);
+    await lose(
+      petra,
+      async () => {
+        await button(petra, 'More actions').click();
+        await petra.getByRole('menuitem', { name: /^Delete/ }).click();
+        const dialog = petra.getByRole('dialog');
+        await expect(dialog).toContainText(/revoke/);
+        await button(dialog, 'Delete').click();
+      },
+      petra.getByText('This approval was revoked'),
+    );
+    await open(rita, '/notifications');
+    await expect(rita.getByText(`Revoked: ${asked.title}`)).toBeVisible();
+  });
+
+  await test.step('the removal of a pipeline', async () => {
+    const unused = await applyLaunchableRefunds();
+    await open(petra, `/agent-workloads/pipelines/${DEMO}/${unused}/overview`);
+    await lose(
+      petra,
+      () => confirm(petra, 'Remove', 'Remove pipeline'),
+      petra.getByText('The pipeline was removed.'),
     );
   });
 

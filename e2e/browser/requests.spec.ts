@@ -16,6 +16,7 @@ import {
   read,
 } from './asking';
 import { freshName } from './freshName';
+import { lose } from './lose';
 import { test } from './portal';
 
 const [HOOK] = read('app-config.yaml').agentWorkloads.approvals.webhooks;
@@ -214,10 +215,12 @@ test('after a failure or without a right, the rest waits for Continue', async ({
   const paused = adam.getByRole('alert').filter({ hasText: 'paused' });
   await expect(adam.getByText(/^Can.t start$/)).toBeVisible();
   await expect(paused).toHaveText([/“New database db” failed before it/]);
-  await paused.getByRole('button', { name: 'Continue' }).click();
-  await expect(paused).toHaveText([
-    /Adam Osei doesn't have permission to run it/,
-  ]);
+  await lose(
+    adam,
+    () => paused.getByRole('button', { name: 'Continue' }).click(),
+    paused.getByText(/Adam Osei doesn't have permission to run it/),
+  );
+  await expect(paused).toHaveCount(1);
   const gate = (await rita.client.getWorkload(refOf(id))).gateHistory[0];
   await expect(
     rita.client.continueActions(refOf(id), gate?.nodeId ?? ''),

@@ -7,6 +7,7 @@ import { hasEnded, isWaiting, Person, refOf } from '../Person';
 import { approve, aRequester, ask, endOf, openGate, PORTAL } from './asking';
 import { untilEntity } from './catalog';
 import { freshName } from './freshName';
+import { lose } from './lose';
 import { open, test } from './portal';
 
 const refund = (amount: number, id = 'a') => ({
@@ -202,10 +203,11 @@ test('a person makes a rule for one command, within what people approved', async
   await expect(save).toBeDisabled();
   await limit.fill('1');
   await expect(form.getByText(/Would have approved 1 action\./)).toBeVisible();
-  await save.click();
-  await expect(
+  await lose(
+    petra,
+    () => save.click(),
     petra.getByText('The rule was added to the policy.'),
-  ).toBeVisible();
+  );
 
   await afterThisSecond();
   await rita.until((await asks([shell('git push')])).id, isWaiting);

@@ -15,6 +15,7 @@ import { Fold, useReveal } from './Fold';
 import { type FormField, listFormFields, matchesPath } from './listFormFields';
 import { formatManagerNotice, HasManagerNoticeContext } from './managerNotice';
 import { useExistingResource } from './useExistingResource';
+import { useMergedChanges } from './useMergedChanges';
 import { RestrictedDelivery } from './RestrictedDelivery';
 import { useEnvironments } from '../shared/hooks/useEnvironments';
 
@@ -68,8 +69,9 @@ export const FoldedForm = (props: Props) => {
   const notice = existing && formatManagerNotice(t, existing);
   const problems = findForbiddenChanges(t, form, answers);
   const heading = (isChanging && options.changeHeading) || options.heading;
+  const onChange = useMergedChanges(props);
   const fields = listFormFields(
-    props,
+    { ...props, onChange },
     folds.flatMap(fold => fold.fields),
     props.registry.schemaUtils,
   ).filter(({ path }) => !(isChanging && fixedFields.includes(path)));

@@ -102,16 +102,17 @@ export function toTargetKey(
   return parts.every(Boolean) ? parts.join('/') : undefined;
 }
 
-/** Whether the environment or pipeline is known not to exist. */
-export function isAbsent(
+/** Whether the environment or pipeline exists. Undefined if that can't be told. */
+export function exists(
   api: AgentWorkloadsApi,
   linked: LinkedValues,
   isPipeline: boolean,
-): Promise<boolean> {
+): Promise<boolean | undefined> {
   const read = isPipeline ? readPipeline : readEnvironment;
   return read(api, linked, {}).then(
-    () => false,
-    cause => cause instanceof ApiError && cause.status === 404,
+    () => true,
+    cause =>
+      cause instanceof ApiError && cause.status === 404 ? false : undefined,
   );
 }
 

@@ -35,7 +35,7 @@ import type { Named } from './NamedList';
 import type { ParameterValues } from './ParametersField';
 import { findSelectedPipeline, acceptsTargetUrls } from './filterPipelines';
 import { listLinkedPipelines } from './useLinkedPipelines';
-import { isAbsent } from './useExistingResource';
+import { exists } from './useExistingResource';
 
 type ValidatorContext = {
   api: AgentWorkloadsApi;
@@ -171,10 +171,11 @@ export const validateChanges = createValidator<string>(
     const { api, t, linked, options } = context;
     const isPipeline = options.pipelineField !== undefined;
     // People can submit a name before the field has looked it up.
-    if (value === NEW && !(await isAbsent(api, linked, isPipeline)))
-      return [t('fields.changes.notNew')];
+    const isTaken =
+      value === NEW ? await exists(api, linked, isPipeline) : value === TAKEN;
+    if (isTaken === undefined) return [t('fields.changes.notNew')];
+    if (isTaken) return [t('fields.changes.taken')];
     if (isPipeline && isVersion(value)) return checkPermissions(context);
-    if (value === TAKEN) return [t('fields.changes.taken')];
     if (value === UNREAD || value === LOADING)
       return [t('fields.changes.unread')];
     return value === UNCONFIRMED ? [t('fields.changes.unconfirmed')] : [];

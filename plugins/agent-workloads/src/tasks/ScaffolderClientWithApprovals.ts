@@ -9,6 +9,7 @@ import ZenObservable from 'zen-observable';
 import { RETRY_KEY } from './retryKey';
 import { createWaitingEventMapper } from './createWaitingEventMapper';
 import { describeWait } from './describeWait';
+import { submitTask } from './submitTask';
 
 /**
  * A replacement for `ScaffolderClient` that shows a task that is waiting for
@@ -23,6 +24,19 @@ export class ScaffolderClientWithApprovals extends ScaffolderClient {
   constructor(options: ConstructorParameters<typeof ScaffolderClient>[0]) {
     super(options);
     this.#api = new AgentWorkloadsClient(options);
+  }
+
+  /** Starts a task like `ScaffolderClient`. If the response is lost, it looks for the task instead of failing. */
+  override scaffold(
+    ...[request, options]: Parameters<ScaffolderClient['scaffold']>
+  ): ReturnType<ScaffolderClient['scaffold']> {
+    return submitTask(
+      {
+        scaffold: each => super.scaffold(each, options),
+        listTasks: query => this.listTasks(query, options),
+      },
+      request,
+    );
   }
 
   /**

@@ -179,11 +179,7 @@ export class BatchStore {
         .orWhere(other =>
           applyFilter(
             other,
-            narrowFilter(
-              others,
-              [...SCOPE_COLUMNS, 'created_at'],
-              'environment',
-            ),
+            narrowFilter(others, SCOPE_COLUMNS, 'environment'),
           ),
         )
         .orWhereExists(runs),

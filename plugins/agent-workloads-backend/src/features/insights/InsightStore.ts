@@ -3,7 +3,7 @@ import { stringifyError } from '@backstage/errors';
 import type { Knex } from 'knex';
 import { addDays, toLocalDay } from '../../core/domain/rules/days';
 import { parseAttemptRow } from '../../core/storage/history/attemptRow';
-import { applyFilter } from '../../core/storage/history/filterSql';
+import { applyFilter, byDay } from '../../core/storage/history/filterSql';
 import {
   narrowFilter,
   SCOPE_COLUMNS,
@@ -107,7 +107,11 @@ export class InsightStore {
     if (readable) {
       const team = narrowFilter(readable, TEAM_COLUMNS);
       const own = { allOf: [{ not: total }, { not: team }, readable] };
-      applyFilter(query, { anyOf: [{ allOf: [total, team] }, own] });
+      applyFilter(
+        query,
+        { anyOf: [{ allOf: [total, team] }, own] },
+        byDay(this.#timeZone),
+      );
     } else query.where({ requester: ALL_REQUESTERS });
     const rows = await selectTuples<DayRow>(
       query.select('day', ...TEAM_COLUMNS, 'sums'),

@@ -55,7 +55,7 @@ export async function getInsights(
   const start = from < firstDay ? firstDay : from;
   const [days, costs, losses, merged, deleted] = await Promise.all([
     store.listDays(start, to, filter),
-    context.usageStore.listDays(start, to, {}, filter),
+    context.usageStore.listDays(start, to, {}, filter && { filter, timeZone }),
     context.usageStore.listLosses({ from: start, to }),
     new PullRequestStore(context).countMerged(start, to, filter),
     store.listDeletedRequests(start, to, filter),

@@ -352,6 +352,25 @@ describe.each([
     expect(await count({ anyOf: [owner, name] })).toBe(1);
   });
 
+  it("leaves out the days before a team's namespace was created", async () => {
+    const { add, store, db } = await start('Asia/Tokyo');
+    await add(anAttempt('one', { startedAt: '2026-11-20T03:00:00Z' }), 2);
+    await store.update();
+    const count = async (ownedSince: string) => {
+      const filter = narrowFilter({ ownedSince }, SCOPE_COLUMNS);
+      const week = ['2026-11-17', '2026-11-23'] as const;
+      const sums = await store.listDays(...week, filter);
+      const costs = await new UsageStore(db).listDays(
+        ...week,
+        {},
+        { filter, timeZone: 'Asia/Tokyo' },
+      );
+      return [sums.some(({ day }) => day === '2026-11-20'), costs.length > 0];
+    };
+    expect(await count('2026-11-20T02:00:00Z')).toEqual([true, true]);
+    expect(await count('2026-11-20T15:00:00Z')).toEqual([false, false]);
+  });
+
   it('never shows an unknown cost as 0', async () => {
     const { add, get } = await start();
     await add(anAttempt('a', { owner: 'a' }), 2);

@@ -6,6 +6,7 @@ export {
   listUntestedSecrets,
   readTestedKeys,
 } from './environments/untestedSecrets';
+export { checkInheritedBucket } from './environments/inheritedBucket';
 export { checkRecordedLitellm } from './environments/checkLitellm';
 export { toCheckResults, skippedCheck } from './environments/environmentChecks';
 export { kubeCallOrThrow } from './apply/kubeFailures';

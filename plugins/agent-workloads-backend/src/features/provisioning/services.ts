@@ -15,6 +15,7 @@ export type ProvisioningServices = Pick<
   | 'db'
   | 'execution'
   | 'gateEvaluations'
+  | 'history'
   | 'liveWorkloads'
   | 'logger'
   | 'members'

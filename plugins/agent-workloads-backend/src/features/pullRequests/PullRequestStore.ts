@@ -9,7 +9,7 @@ import {
   parseReadersColumn,
   toReadersColumn,
 } from '../../core/storage/history/readersColumn';
-import { applyFilter } from '../../core/storage/history/filterSql';
+import { applyFilter, byTime } from '../../core/storage/history/filterSql';
 import {
   narrowFilter,
   SCOPE_COLUMNS,
@@ -291,6 +291,8 @@ export class PullRequestStore {
           [...SCOPE_COLUMNS, 'name', 'readers'],
           'environment',
         ),
+        // The runs of a removed environment have ended before the next one is created.
+        byTime('reported_at'),
       );
     return query;
   }

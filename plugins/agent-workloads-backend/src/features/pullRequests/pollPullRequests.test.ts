@@ -123,6 +123,14 @@ it.each([
     expect(`${method} ${headers.authorization}`).toMatch(/^GET \w+ s3cret$/);
 });
 
+it("doesn't list what was reported before a team's environment was created", async () => {
+  const { store } = await track();
+  const list = (ownedSince: string) =>
+    store.listByTarget('shop', { ownedSince }, 10);
+  expect(await list('2026-11-23T11:00:00Z')).toHaveLength(1);
+  expect(await list('2026-11-23T13:00:00Z')).toEqual([]);
+});
+
 it('believes a conflict on Gitea only the second time, and forgets it after a push', async () => {
   git.replies.set('/pulls/7', { body: { ...OPEN, mergeable: false } });
   const { wait, add } = await track(git.as('gitea'));

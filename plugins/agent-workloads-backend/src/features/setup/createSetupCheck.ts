@@ -19,6 +19,7 @@ import type { SetupServices } from './services';
 import type { Cluster } from '../../core/wiring/edges';
 import {
   checkEnvironment,
+  checkInheritedBucket,
   checkOutdated,
   checkRecordedLitellm,
   checkUntestedSecrets,
@@ -351,6 +352,7 @@ async function checkEnvironments(
           : [],
         people,
         checkUntestedSecrets(services, { store, namespace }),
+        checkInheritedBucket(services.history, store, namespace),
         checkNetworkSetup(services, store, namespace),
       ]);
       const findings = checks

@@ -14,6 +14,7 @@ export type SetupServices = Pick<
   | 'db'
   | 'discovery'
   | 'execution'
+  | 'history'
   | 'logger'
   | 'members'
   | 'namespacePermissions'

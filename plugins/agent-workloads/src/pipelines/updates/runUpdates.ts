@@ -8,7 +8,7 @@ import { readForm, toEnvironmentKey } from './loadTargets';
 import { retryAtRateLimit } from './retryAtRateLimit';
 import type { UpdateClients } from './useUpdateClients';
 import type { Update } from './planUpdates';
-import { submitTask } from './submitTask';
+import { submitTask } from '../../tasks/submitTask';
 import { waitForTask } from './waitForTask';
 
 type Submit = UpdateClients['scaffolder']['scaffold'];

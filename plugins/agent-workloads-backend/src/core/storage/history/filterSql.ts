@@ -3,6 +3,7 @@ import type { Knex } from 'knex';
 import { BEGAN } from './attemptRow';
 import { whereHasReader } from './readersColumn';
 import type { HistoryColumn, HistoryFilter, HistorySearch } from './records';
+import { toLocalDay } from '../../domain/rules/days';
 import { toExternalNamePattern } from '../../domain/workload/externalRun';
 import { MIN_EPOCH_MINUTE } from '../../domain/workload/launch/scheduledNames';
 import type { SearchTerm } from '../../domain/workload/parseSearch';
@@ -24,28 +25,47 @@ const SQL_COLUMNS: Record<HistoryColumn, string> = {
 
 const MAX_BINDINGS_PER_LIST = 10;
 
+/** The column that dates the rows of a table, and how a time is written there. */
+export interface RowTime {
+  column: string;
+  format(time: string): string;
+}
+
+/** For rows that stand for one run. */
+export function byTime(column: string): RowTime {
+  return { column, format: time => time };
+}
+
+/** For daily sums. */
+export function byDay(timeZone: string): RowTime {
+  return { column: 'day', format: time => toLocalDay(time, timeZone) };
+}
+
 /** Adds a filter to a query. Passes values only as bindings. */
 export function applyFilter(
   query: Knex.QueryBuilder,
   filter: HistoryFilter,
+  time: RowTime = byTime('created_at'),
 ): void {
   if ('allOf' in filter)
     query.andWhere(group => {
       // An empty `allOf` matches every row. An empty `anyOf` matches none.
       group.whereRaw('1 = 1');
       for (const part of filter.allOf)
-        group.andWhere(inner => applyFilter(inner, part));
+        group.andWhere(inner => applyFilter(inner, part, time));
     });
   else if ('anyOf' in filter)
     query.andWhere(group => {
       group.whereRaw('1 = 0');
       for (const part of filter.anyOf)
-        group.orWhere(inner => applyFilter(inner, part));
+        group.orWhere(inner => applyFilter(inner, part, time));
     });
   else if ('not' in filter)
     query.andWhere(group =>
       // A row without a value is in no list, so it matches every negated list.
-      group.whereRaw('1 = 1').whereNot(inner => applyFilter(inner, filter.not)),
+      group
+        .whereRaw('1 = 1')
+        .whereNot(inner => applyFilter(inner, filter.not, time)),
     );
   else if ('readers' in filter) whereHasReader(query, filter.readers);
   else if ('privateKind' in filter)
@@ -53,7 +73,7 @@ export function applyFilter(
   else if ('createdSince' in filter)
     query.where('created_at', '>=', filter.createdSince);
   else if ('ownedSince' in filter)
-    query.where('created_at', '>=', filter.ownedSince);
+    query.where(time.column, '>=', time.format(filter.ownedSince));
   else if ('createdUntil' in filter)
     query.where('created_at', '<=', filter.createdUntil);
   else if ('beganSince' in filter)

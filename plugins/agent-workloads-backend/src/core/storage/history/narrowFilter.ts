@@ -27,8 +27,7 @@ export function narrowFilter(
     if ('not' in part) return { not: narrow(part.not, !isNegated) };
     if ('column' in part && columns.includes(part.column)) return part;
     if ('readers' in part && columns.includes('readers')) return part;
-    if ('ownedSince' in part)
-      return columns.includes('created_at') ? part : { allOf: [] };
+    if ('ownedSince' in part) return part;
     const matchesAll =
       'privateKind' in part ? part.privateKind === kind : isNegated;
     return matchesAll ? { allOf: [] } : { anyOf: [] };

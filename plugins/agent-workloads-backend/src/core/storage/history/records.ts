@@ -145,7 +145,7 @@ export type HistoryFilter =
   /** Times in the API server's format. */
   | { createdSince: string }
   | { createdUntil: string }
-  /** Like `createdSince`, for when a team's namespace or pipeline was created. Rows without such a time, such as daily sums, match. */
+  /** Like `createdSince`, for when a team's namespace or pipeline was created. It also applies to daily sums and pull requests. */
   | { ownedSince: string }
   /** By when the latest attempt began. */
   | { beganSince: string }

@@ -60,9 +60,14 @@ describe.each(databases.eachSupportedId())('UsageStore, %s', id => {
         NOW,
       );
     const filter = { column: 'requester', values: ['a', 'b'] } as const;
-    expect(await store.listDays(scope.day, scope.day, {}, filter)).toEqual([
-      expect.objectContaining({ calls: 4, costUsd: 0.2 }),
-    ]);
+    expect(
+      await store.listDays(
+        scope.day,
+        scope.day,
+        {},
+        { filter, timeZone: 'UTC' },
+      ),
+    ).toEqual([expect.objectContaining({ calls: 4, costUsd: 0.2 })]);
   });
 
   it('keeps the sum of a month when steps are pruned, and keeps the steps of archived attempts', async () => {

@@ -1,5 +1,5 @@
 import type { Knex } from 'knex';
-import { applyFilter } from '../history/filterSql';
+import { applyFilter, byDay } from '../history/filterSql';
 import type { HistoryFilter } from '../history/History';
 import { selectTuples } from '../selectTuples';
 import {
@@ -168,12 +168,11 @@ export class UsageStore {
     from: string,
     to: string,
     scope: Partial<PipelineScope> = {},
-    filter: HistoryFilter = { allOf: [] },
+    readable?: { filter: HistoryFilter; timeZone: string },
   ): Promise<UsageOfDay[]> {
     const sums = this.#db('usage_days')
       .where(scope)
       .whereBetween('day', [from, to])
-      .where(query => applyFilter(query, filter))
       .groupBy(DAY_KEY)
       .select(DAY_KEY)
       .sum({
@@ -184,6 +183,7 @@ export class UsageStore {
         outputTokens: 'output_tokens',
         costUsd: 'cost_usd',
       });
+    if (readable) applyFilter(sums, readable.filter, byDay(readable.timeZone));
     return (await selectTuples<DayRow>(sums)).flatMap(toUsageOfDay);
   }
 

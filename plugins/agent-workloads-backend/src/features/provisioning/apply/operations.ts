@@ -32,6 +32,7 @@ import { containsOnlyPipelines } from './manifests';
 import { assertPipelinesUnrestricted } from './governancePermissions';
 import type { ManifestAuthor } from './ApplyPlan';
 import { notifyOwnerChange } from '../environments/environmentNotifications';
+import { assertBucketsNotInherited } from '../environments/inheritedBucket';
 import { getProvisioning } from '../createProvisioning';
 
 type UserContext = ProvisioningServices & {
@@ -99,7 +100,7 @@ export async function readManifestStatus(
   return getProvisioning(context, cluster, targets).provisioner.status(objects);
 }
 
-/** Checks where the caller may apply. The provisioner checks each existing pipeline. */
+/** Checks where the caller may apply, and with which bucket. The provisioner checks each existing pipeline. */
 async function authorizeAuthor(
   context: UserContext,
   cluster: string,
@@ -132,6 +133,7 @@ async function authorizeAuthor(
         ref.namespace,
         governed.describeHolders(ref),
       );
+  await assertBucketsNotInherited(context.history, store, request);
   return {
     ...toPipelineEditor(store, namespaces, userEntityRef, access),
     hasOnlyTokenGroups: access.person?.hasOnlyTokenGroups,

@@ -40,6 +40,7 @@ import {
 import { describeFilesToDelete, findRepository } from './gitRepository';
 import { listEnvironmentResponsibilities } from './listEnvironmentResponsibilities';
 import { listReviewReasons } from './listReviewReasons';
+import { checkInheritedBucket } from './inheritedBucket';
 import { checkUntestedSecrets } from './untestedSecrets';
 import { tryKubeCall } from '../apply/kubeFailures';
 import type { ClusterProvisioning } from '../createProvisioning';
@@ -107,6 +108,7 @@ export async function getEnvironment(
       listEnvironmentResponsibilities(context.settings, store, namespace),
     ),
     checkUntestedSecrets(context, { store, namespace }),
+    checkInheritedBucket(context.history, store, namespace),
   ]);
   // If the provisioner account can't read the objects, the checks report why.
   const reading =
