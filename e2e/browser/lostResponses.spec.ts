@@ -297,7 +297,7 @@ test('a page says what became of a write whose response was lost', async ({
 
   await test.step('the removal of a pipeline', async () => {
     const unused = await applyLaunchableRefunds();
-    await open(petra, `/agent-workloads/pipelines/${DEMO}/${unused}/overview`);
+    await open(petra, `/agent-workloads/pipelines/${DEMO}/${unused}/policy`);
     await lose(
       petra,
       () => confirm(petra, 'Remove', 'Remove pipeline'),

@@ -53,7 +53,7 @@ async function killEngine(): Promise<void> {
 describe('an engine that was killed', () => {
   it('ends the processes it left behind and runs their steps again', async () => {
     const seen = join(dir, 'attempts');
-    const text = `echo "$$" >> ${seen}; [ {{retries}} -ge 1 ] || sleep 120`;
+    const text = `echo "$$$$" >> ${seen}; [ {{retries}} -ge 1 ] || sleep 120`;
     await runInProcess(
       single({
         retryStrategy: { limit: '2', retryPolicy: 'OnError' },

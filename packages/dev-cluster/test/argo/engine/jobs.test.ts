@@ -63,7 +63,9 @@ const conditions = () =>
 
 it('a Job whose cluster ends in the middle is run again, and nothing of the first run is left', async () => {
   const seen = join(harness.dir, 'attempts');
-  await submit(`echo $$ >> ${seen}; [ $(wc -l < ${seen}) -ge 2 ] || sleep 120`);
+  await submit(
+    `echo $$$$ >> ${seen}; [ $(wc -l < ${seen}) -ge 2 ] || sleep 120`,
+  );
   const attempts = () =>
     existsSync(seen) ? readFileSync(seen, 'utf8').trim().split('\n') : [];
   await eventually(() => attempts().length === 1, 'the first attempt');
@@ -85,7 +87,7 @@ it('a Job whose cluster ends in the middle is run again, and nothing of the firs
 
 it('a namespace takes its Job and the running process along', async () => {
   const pidFile = join(harness.dir, 'pid');
-  await submit(`echo $$ > ${pidFile}; sleep 120`);
+  await submit(`echo $$$$ > ${pidFile}; sleep 120`);
   const pid = await eventually(
     () => existsSync(pidFile) && Number(readFileSync(pidFile, 'utf8')),
     'the process',

@@ -156,7 +156,7 @@ describe('a pod of a workflow', () => {
       single({
         retryStrategy: { limit: '2', retryPolicy: 'OnError' },
         container: shell(
-          'echo "pid $$"; [ {{retries}} -ge 1 ] || sleep 60; echo done',
+          'echo "pid $$$$"; [ {{retries}} -ge 1 ] || sleep 60; echo done',
         ),
       }),
     );
