@@ -1,7 +1,7 @@
-import type { Insights } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { expect } from 'vitest';
 import type { Answers } from './answers';
 import { CONNECTED } from './connectedRuns/story';
+import { expectInsightsWithGatelessRuns } from './gatelessRuns';
 import {
   withoutOpaChanges,
   type Notification,
@@ -186,31 +186,6 @@ function withMoreReasons(answer: unknown) {
   });
 }
 
-/** Insights now also counts outside runs without a gate. They add runs, failures and rows, and their cost is unknown. */
-function expectMoreRuns(recorded: Insights, now: Insights): void {
-  const expected: Insights = JSON.parse(
-    JSON.stringify(recorded),
-    (key, value) => {
-      if (['runs', 'failed', 'pipelineCount', 'teamCount'].includes(key))
-        return expect.toSatisfy((count: number) => count >= value);
-      return key === 'isCostLowerBound' && !value ? undefined : value;
-    },
-  );
-  expect
-    .soft({
-      ...now,
-      pipelines: recorded.pipelines.map(({ namespace, pipeline }) =>
-        now.pipelines.find(
-          row => row.namespace === namespace && row.pipeline === pipeline,
-        ),
-      ),
-      teams: recorded.teams.map(({ owner }) =>
-        now.teams.find(row => row.owner === owner),
-      ),
-    })
-    .toMatchObject(expected);
-}
-
 /** Compares today's answers with those of the recording `file`. */
 export function expectSameAnswers(
   file: string,
@@ -227,7 +202,7 @@ export function expectSameAnswers(
       withoutReversedReplay(file, path, compared(updated(file, answer))),
     );
     if (path.endsWith('/insights') && !UP_TO_0_5.includes(file)) {
-      expectMoreRuns(expected, compared(now[path]));
+      expectInsightsWithGatelessRuns(file, expected, compared(now[path]));
       continue;
     }
     expect
