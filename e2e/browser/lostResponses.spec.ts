@@ -291,12 +291,20 @@ test('a page says what became of a write whose response was lost', async ({
       },
       petra.getByText('This approval was revoked'),
     );
-    await open(rita, '/notifications');
-    await expect(rita.getByText(`Revoked: ${asked.title}`)).toBeVisible();
+    const readNotifications = async () =>
+      (await requester.ask(`/notifications?search=${asked.title}`)).text();
+    await expect.poll(readNotifications).toContain(`Revoked: ${asked.title}`);
   });
 
   await test.step('the removal of a pipeline', async () => {
-    const unused = await applyLaunchableRefunds();
+    const unused = freshName('unused');
+    const manifest = read('../../examples/refund-agent/pipeline.yaml');
+    manifest.metadata.name = unused;
+    await client.applyManifests('embedded', {
+      namespace: 'agent-workloads-demo',
+      manifests: [manifest],
+    });
+    await requester.untilPipeline(unused);
     await open(petra, `/agent-workloads/pipelines/${DEMO}/${unused}/policy`);
     await lose(
       petra,
