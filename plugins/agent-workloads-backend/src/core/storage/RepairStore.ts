@@ -94,6 +94,36 @@ export class RepairStore {
       .select({ name: 'workflow_name', isWritten: 'is_written' });
   }
 
+  /**
+   * Stores the request, unless another for the same CronWorkflow has come since `since`, whose Workflow isn't in `ended`.
+   * Returns the name of that one. Of simultaneous requests, exactly one is stored.
+   */
+  claim(
+    key: WorkflowKey,
+    repair: Repair,
+    options: {
+      cronWorkflow: string;
+      now: Date;
+      since: Date;
+      ended: readonly string[];
+    },
+  ): Promise<string | undefined> {
+    const { cronWorkflow, now, since, ended } = options;
+    return this.#db.transaction(async tx => {
+      // SQLite runs one transaction at a time.
+      if (tx.client.dialect === 'postgresql')
+        await tx.raw('select pg_advisory_xact_lock(hashtext(?))', [
+          `agent-workloads/${key.clusterUid}/${key.namespace}/${cronWorkflow}`,
+        ]);
+      const locked = new RepairStore(tx);
+      const others = await locked.listOtherRequests(key, cronWorkflow, since);
+      const other = others.find(({ name }) => !ended.includes(name));
+      if (!other)
+        await locked.save(key, repair, { cronWorkflow, now, isWritten: false });
+      return other?.name;
+    });
+  }
+
   async prune(before: Date): Promise<void> {
     await this.#db<Row>(TABLE)
       .where('requested_at', '<', before.toISOString())

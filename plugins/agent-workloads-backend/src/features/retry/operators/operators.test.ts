@@ -320,11 +320,11 @@ describe('Run now', () => {
     );
   });
 
-  it('starts at most one of two simultaneous runs under Forbid', async () => {
+  it('starts exactly one of two simultaneous runs under Forbid', async () => {
     const { putCron, runNow, listWorkflows } = await setUp();
     putCron({ concurrencyPolicy: 'Forbid' });
     await Promise.all([runNow('grace'), runNow('linus')]);
-    expect(listWorkflows().length).toBeLessThan(2);
+    expect(listWorkflows()).toHaveLength(1);
   });
 
   it('is kept out under Forbid neither by a run that has ended nor by a refused request', async () => {

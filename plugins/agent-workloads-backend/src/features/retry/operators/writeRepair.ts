@@ -96,22 +96,13 @@ export async function writeRepair(
       { ...repair, authors },
       { cronWorkflow, now: clock.now(), isWritten },
     );
-  await save(false);
-  // Each of two simultaneous requests is stored before it looks for the other.
-  const other =
-    cronWorkflow &&
-    (await findOtherRequest(context, request, key, cronWorkflow));
-  if (other) {
-    // Otherwise, each refused request would keep out the next.
-    await repairs.save(
-      key,
-      { ...repair, authors },
-      { now: clock.now(), isWritten: false },
-    );
-    throw new ConflictError(
-      `The CronWorkflow ${cronWorkflow} allows one run at a time, and somebody has just asked for ${other}. Try again in a moment`,
-    );
-  }
+  await (cronWorkflow
+    ? claimOnlyRun(context, request, {
+        key,
+        repair: { ...repair, authors },
+        cronWorkflow,
+      })
+    : save(false));
   await prepare?.();
   const manifest = withUserLabels(workflow, creator, isRetry);
   await assertAdmitted(admit, admission);
@@ -138,27 +129,30 @@ export async function writeRepair(
   };
 }
 
-/** A run that the cache may not have yet, because it is about to be written or just was. */
-async function findOtherRequest(
+/** Stores the repair, unless another one's run is about to be written or just was. The cache may not have that yet. */
+async function claimOnlyRun(
   { repairs, clock }: RepairServices,
   { store }: RepairRequest,
-  key: WorkflowKey,
-  cronWorkflow: string,
-): Promise<string | undefined> {
-  const since = new Date(clock.now().getTime() - CACHE_DELAY_MS);
-  for (const { name, isWritten } of await repairs.listOtherRequests(
-    key,
-    cronWorkflow,
-    since,
-  )) {
-    if (!isWritten) return name;
+  claim: { key: WorkflowKey; repair: Repair; cronWorkflow: string },
+): Promise<void> {
+  const { key, repair, cronWorkflow } = claim;
+  const now = clock.now();
+  const since = new Date(now.getTime() - CACHE_DELAY_MS);
+  const others = await repairs.listOtherRequests(key, cronWorkflow, since);
+  const ended: string[] = [];
+  for (const { name } of others.filter(({ isWritten }) => isWritten)) {
     const workflow = await store.readWorkflow({
       namespace: key.namespace,
       name,
     });
-    if (workflow && !workflow.status?.finishedAt) return name;
+    if (!workflow || workflow.status?.finishedAt) ended.push(name);
   }
-  return undefined;
+  const options = { cronWorkflow, now, since, ended };
+  const other = await repairs.claim(key, repair, options);
+  if (other)
+    throw new ConflictError(
+      `The CronWorkflow ${cronWorkflow} allows one run at a time, and somebody has just asked for ${other}. Try again in a moment`,
+    );
 }
 
 /** Creates a Workflow, unless a simultaneous request with the same name was faster. */
