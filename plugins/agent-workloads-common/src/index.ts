@@ -6,6 +6,8 @@
 export * from './amounts';
 export * from './constants';
 export * from './cron';
+/** @internal */
+export { showDirectionControls } from './directionControls';
 export * from './environment';
 /** @internal */
 export { completePlatformValues } from './environment/platformValues';
@@ -21,6 +23,8 @@ export * from './requestParameters';
 export * from './resources';
 export * from './api';
 export * from './client';
+/** @internal */
+export { isWrite } from './client/isWrite';
 export * from './permissions';
 export * from './phases';
 export * from './proposal';

@@ -29,7 +29,7 @@ import {
   type SetupReport,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { repeatLostWrites } from '../src/shared/repeatLostWrites';
+import { createPageFetch } from '../src/shared/createPageFetch';
 import {
   allWorkloads,
   answerOf,
@@ -568,7 +568,7 @@ export class RecordedPortal extends AgentWorkloadsClient {
     const answers = new Answers(changes);
     super({
       discoveryApi: { getBaseUrl: async () => 'http://portal.test' },
-      fetchApi: repeatLostWrites(answers),
+      fetchApi: createPageFetch(answers),
     });
     this.#answers = answers;
   }

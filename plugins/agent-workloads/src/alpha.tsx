@@ -17,7 +17,7 @@ import { formFields } from './fields/extensions';
 import { homeExtensions } from './home/extensions';
 import { batchRouteRef, rootRouteRef, templateRouteRef } from './routes';
 import { searchExtensions } from './search/extensions';
-import { repeatLostWrites } from './shared/repeatLostWrites';
+import { createPageFetch } from './shared/createPageFetch';
 
 const page = PageBlueprint.make({
   params: {
@@ -39,7 +39,7 @@ const api = ApiBlueprint.make({
       factory: ({ discoveryApi, fetchApi }) =>
         new AgentWorkloadsClient({
           discoveryApi,
-          fetchApi: repeatLostWrites(fetchApi),
+          fetchApi: createPageFetch(fetchApi),
         }),
     }),
 });

@@ -13,7 +13,7 @@ import {
 import { agentWorkloadsApiRef } from './api';
 import { Router } from './extensionParts';
 import { batchRouteRef, rootRouteRef, templateRouteRef } from './routes';
-import { repeatLostWrites } from './shared/repeatLostWrites';
+import { createPageFetch } from './shared/createPageFetch';
 
 /**
  * The Agent Workloads plugin for the old frontend system.
@@ -31,7 +31,7 @@ export const agentWorkloadsPlugin = createPlugin({
       factory: ({ discoveryApi, fetchApi }) =>
         new AgentWorkloadsClient({
           discoveryApi,
-          fetchApi: repeatLostWrites(fetchApi),
+          fetchApi: createPageFetch(fetchApi),
         }),
     }),
   ],

@@ -5,7 +5,7 @@ export const spec = {
   "info": {
     "title": "agent-workloads",
     "version": "1",
-    "description": "Launch agent workloads, follow their runs, and request or give approvals. The routes are served by the Backstage\nbackend under `/api/agent-workloads`.\n\nA **workload** is a task that runs a **pipeline** (an Argo WorkflowTemplate) in an **environment** (a prepared\nKubernetes namespace). Each execution is an **attempt**, also called a run. At a **gate**, the run waits until a\n**policy** or approvers decide on the agent's **proposal**, which is a list of **actions**.\n\nAn operation needs the permission that it names, and a role in the namespace: its owner, a launcher, an approver\nof the run, an operator or an administrator. Others see only the titles, states and steps of connected\nnamespaces. A service has the roles that list its token's subject.\n\nUsers, groups and components are identified by Backstage entity refs, such as `user:default/ada`.\n\nA user's write can have a unique `Write-Id` header. For an hour, the same request with the same ID gets the first\nresponse again. The pages use that after a lost response.\n",
+    "description": "Launch agent workloads, follow their runs, and request or give approvals. The routes are served by the Backstage\nbackend under `/api/agent-workloads`.\n\nA **workload** is a task that runs a **pipeline** (an Argo WorkflowTemplate) in an **environment** (a prepared\nKubernetes namespace). Each execution is an **attempt**, also called a run. At a **gate**, the run waits until a\n**policy** or approvers decide on the agent's **proposal**, which is a list of **actions**.\n\nAn operation needs the permission that it names, and a role in the namespace: its owner, a launcher, an approver\nof the run, an operator or an administrator. Others see only the titles, states and steps of connected\nnamespaces. A service has the roles that list its token's subject.\n\nUsers, groups and components are identified by Backstage entity refs, such as `user:default/ada`.\n\nA user's write can have a unique `Write-Id` header. For an hour, the same request with the same ID gets the first\nresponse again. The pages use that after a lost response.\n\nA JSON body can have 2 MB, 64 nested levels, and names of 512 characters.\n\nIf the database or a Kubernetes API hangs, a request gets 503 within 15 seconds, and the message names that service.\nFor a write, the error's name is `OutcomeUnknownError`, because it may still take effect.\n",
     "license": {
       "name": "Apache-2.0",
       "url": "http://www.apache.org/licenses/LICENSE-2.0.html"
@@ -8972,6 +8972,7 @@ export const spec = {
           },
           "threshold": {
             "type": "string",
+            "maxLength": 16,
             "description": "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. With the default policy, destructive actions need at least 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that."
           },
           "opaPolicy": {
@@ -14343,6 +14344,7 @@ export const spec = {
           },
           "autoApproveThreshold": {
             "type": "string",
+            "maxLength": 16,
             "description": "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. Takes precedence over `approval.threshold`, but a floor can raise it. With the default policy, destructive actions need at least 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that."
           },
           "opaPolicy": {
@@ -14366,7 +14368,8 @@ export const spec = {
                     "type": "array",
                     "maxItems": 16,
                     "items": {
-                      "type": "string"
+                      "type": "string",
+                      "maxLength": 253
                     },
                     "description": "The entity refs of up to 16 users and groups who may decide."
                   },
@@ -14374,7 +14377,8 @@ export const spec = {
                     "type": "array",
                     "maxItems": 4,
                     "items": {
-                      "type": "string"
+                      "type": "string",
+                      "maxLength": 253
                     },
                     "description": "The entity refs of up to 4 groups from each of which at least one member must approve."
                   }
@@ -14503,6 +14507,7 @@ export const spec = {
           },
           "autoApproveThreshold": {
             "type": "string",
+            "maxLength": 16,
             "description": "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. Takes precedence over `approval.threshold`, but a floor can raise it. With the default policy, destructive actions need at least 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that."
           },
           "opaPolicy": {
@@ -14526,7 +14531,8 @@ export const spec = {
                     "type": "array",
                     "maxItems": 16,
                     "items": {
-                      "type": "string"
+                      "type": "string",
+                      "maxLength": 253
                     },
                     "description": "The entity refs of up to 16 users and groups who may decide."
                   },
@@ -14534,7 +14540,8 @@ export const spec = {
                     "type": "array",
                     "maxItems": 4,
                     "items": {
-                      "type": "string"
+                      "type": "string",
+                      "maxLength": 253
                     },
                     "description": "The entity refs of up to 4 groups from each of which at least one member must approve."
                   }

@@ -18,6 +18,11 @@ info:
 
     A user's write can have a unique `Write-Id` header. For an hour, the same request with the same ID gets the first
     response again. The pages use that after a lost response.
+
+    A JSON body can have 2 MB, 64 nested levels, and names of 512 characters.
+
+    If the database or a Kubernetes API hangs, a request gets 503 within 15 seconds, and the message names that service.
+    For a write, the error's name is `OutcomeUnknownError`, because it may still take effect.
   license: { name: Apache-2.0, url: 'http://www.apache.org/licenses/LICENSE-2.0.html' }
 servers: [{ url: / }]
 security: [{ BackstageToken: [] }]
@@ -2373,7 +2378,7 @@ components:
         allowSelfApproval: { type: boolean, description: "Whether the requester may approve their own run. It takes effect only if app-config allows it, and the pipeline neither forbids it nor has a `targetParameter`." }
         onTimeout: { type: string, description: "What happens if nobody decides by the deadline. `Reject`: the gate expires. `Hold`: it keeps waiting until the time limit of the run, which allows 7 days at gates by default (`agentWorkloads.reconciler.longestHoldSeconds`). `Escalate`: those in `escalateTo` can decide too, until a second deadline. A launch with `Escalate` needs `escalateTo`.", enum: [Reject, Hold, Escalate] }
         escalateTo: { type: array, maxItems: 16, description: 'The entity refs of the users and groups who can also decide after the first deadline, if `onTimeout` is `Escalate`.', items: { type: string, maxLength: 253 } }
-        threshold: { type: string, description: "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. With the default policy, destructive actions need at least 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that." }
+        threshold: { type: string, maxLength: 16, description: "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. With the default policy, destructive actions need at least 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that." }
         opaPolicy: { type: string, enum: [strict, permissive], description: "How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%." }
     GateTerms:
       description: "The approval settings in effect at a gate: the strictest combination of app-config, the pipeline and the workload's spec."
@@ -3892,7 +3897,7 @@ components:
             name: { type: string, maxLength: 253, description: The name of the pipeline's WorkflowTemplate or ClusterWorkflowTemplate. }
             kind: { type: string, enum: [WorkflowTemplate, ClusterWorkflowTemplate], description: Whether the pipeline is a namespaced or a cluster-wide Argo template. }
         parameters: { type: object, maxProperties: 64, additionalProperties: { type: string, maxLength: 32768 }, description: "Values for the pipeline's parameters, by name. Only parameters that the pipeline exposes to users are accepted." }
-        autoApproveThreshold: { type: string, description: "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. Takes precedence over `approval.threshold`, but a floor can raise it. With the default policy, destructive actions need at least 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that." }
+        autoApproveThreshold: { type: string, maxLength: 16, description: "The minimum confidence that the agent must report for the policy to auto-approve, as a string from `0.00` to `1.00` with two decimals. Takes precedence over `approval.threshold`, but a floor can raise it. With the default policy, destructive actions need at least 0.99, and empty proposals need no confidence. A team's auto-approval rules can approve below it, if the platform allows that." }
         opaPolicy: { type: string, enum: [strict, permissive], description: "How cautious the default policy is about auto-approving. `strict` checks the confidence of each action as well as the run's, treats an action as destructive unless it says otherwise, and asks people if more than 20% of the web pages that the agent crawled failed to load. `permissive` skips the first two checks, and raises the last limit to 50%. A floor can enforce `strict`." }
         approval:
           description: The approval settings for this launch. Its lists are shorter than those of a gate, to which the approval floors add entries.
@@ -3900,8 +3905,8 @@ components:
             - $ref: '#/components/schemas/ApprovalRules'
             - type: object
               properties:
-                approvers: { type: array, maxItems: 16, items: { type: string }, description: The entity refs of up to 16 users and groups who may decide. }
-                mustInclude: { type: array, maxItems: 4, items: { type: string }, description: The entity refs of up to 4 groups from each of which at least one member must approve. }
+                approvers: { type: array, maxItems: 16, items: { type: string, maxLength: 253 }, description: The entity refs of up to 16 users and groups who may decide. }
+                mustInclude: { type: array, maxItems: 4, items: { type: string, maxLength: 253 }, description: The entity refs of up to 4 groups from each of which at least one member must approve. }
         timeouts:
           type: object
           additionalProperties: false

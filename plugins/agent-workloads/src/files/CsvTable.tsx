@@ -1,3 +1,4 @@
+import { showDirectionControls } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useMemo } from 'react';
 import { makeStyles } from '@material-ui/core/styles';
 import Table from '@material-ui/core/Table';
@@ -49,7 +50,7 @@ export const CsvTable = ({ text }: { text: string }) => {
   const renderCells = (row: string[]) =>
     Array.from({ length: Math.min(width, MAX_COLUMNS) }, (_, column) => (
       <TableCell key={column} className={classes.cell}>
-        {row[column]}
+        {showDirectionControls(row[column] ?? '')}
       </TableCell>
     ));
   return (

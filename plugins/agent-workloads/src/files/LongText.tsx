@@ -1,3 +1,4 @@
+import { showDirectionControls } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { useMemo } from 'react';
 import { CopyTextButton } from '@backstage/core-components';
 import { makeStyles } from '@material-ui/core/styles';
@@ -22,7 +23,7 @@ const useStyles = makeStyles({
   prose: AUTO_DIRECTION,
 });
 
-/** Shows a whole text unchanged. The browser lays out only visible blocks, so even megabytes open fast. */
+/** Shows a whole text. The browser lays out only visible blocks, so even megabytes open fast. */
 export const LongText = (props: {
   text: string;
   /** Forces left-to-right. Otherwise the direction is detected for each line. */
@@ -42,7 +43,7 @@ export const LongText = (props: {
             className={`${classes.block} ${isCode ? '' : classes.prose}`}
             style={{ containIntrinsicSize: `auto ${lines * LINE_PX}px` }}
           >
-            {block}
+            {showDirectionControls(block)}
           </span>
         ))}
       </pre>

@@ -8,7 +8,11 @@ import { DiffView } from './diff/DiffView';
 import { keepLead, type MarkdownNode, getNodeText } from './keepLead';
 import { ReportLink } from './ReportLink';
 import { ReportImage } from './ReportImage';
-import { showHiddenHtml, showHiddenMarkdown } from './showHiddenText';
+import {
+  showDirections,
+  showHiddenHtml,
+  showHiddenMarkdown,
+} from './showHiddenText';
 
 const useStyles = makeStyles(theme => ({
   markdown: {
@@ -67,6 +71,7 @@ const { attributes } = defaultSchema;
 const REHYPE: Options['rehypePlugins'] = [
   () => showHiddenHtml,
   [rehypeRaw, { tagfilter: true }],
+  () => showDirections,
   [
     rehypeSanitize,
     {

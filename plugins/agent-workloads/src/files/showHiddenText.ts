@@ -1,3 +1,4 @@
+import { showDirectionControls } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { defaultSchema } from 'rehype-sanitize';
 import type { MarkdownNode } from './keepLead';
 
@@ -39,6 +40,12 @@ export function showHiddenHtml(node: MarkdownNode): void {
   node.value = html.trimStart().startsWith(ESCAPED)
     ? node.value.replaceAll('<', ESCAPED).replace(/\r\n?|\n/g, '<br>\n')
     : html;
+}
+
+/** Runs after the HTML parser, because an entity can stand for a direction override. */
+export function showDirections(node: MarkdownNode): void {
+  node.children?.forEach(showDirections);
+  if (node.type === 'text') node.value &&= showDirectionControls(node.value);
 }
 
 function isShownAsText(tag: string): boolean {

@@ -1,17 +1,21 @@
-import { OutcomeUnknownError } from './format/errors';
+import { isWrite } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { isOutcomeUnknown, OutcomeUnknownError } from './format/errors';
 import { newIdempotencyKey } from './idempotencyKey';
+import { DeadlineError } from './withDeadline';
 
 type FetchApi = { fetch: typeof fetch };
 type Try = { request: RequestInit; isLost: boolean; at: number };
-type Reply = { response: Response; backendError?: string };
+type Reply = {
+  response: Response;
+  backendError?: string;
+  /** True if the backend still waits for a service that hangs. */
+  isPending?: boolean;
+};
 
 /** The pauses before each repeat. Together they outlast a short outage, and are short enough to wait for. */
 const PAUSES_MS = [300, 1_500, 4_000];
 /** For this long, the same request counts as the user's next try, and not as a new write. */
 const NEXT_TRY_MS = 5 * 60_000;
-/** These requests aren't GETs, but change nothing. */
-const DRY_RUN =
-  /^POST .*\/(previews|policy\/trials|network-preview|plan|lint|manifests\/status)$|[?&]dryRun=true/;
 
 /**
  * Finds out what happened to a write whose response was lost. It repeats the write with the same `Write-Id`, and the
@@ -24,8 +28,7 @@ export function repeatLostWrites(fetchApi: FetchApi): FetchApi {
   return {
     async fetch(url, init = {}) {
       const { method = 'GET', body } = init;
-      if (method === 'GET' || DRY_RUN.test(`${method} ${url}`))
-        return fetchApi.fetch(url, init);
+      if (!isWrite(method, String(url))) return fetchApi.fetch(url, init);
       const key = JSON.stringify([method, url, body]);
       const found = unsettled.get(key);
       const last =
@@ -38,13 +41,15 @@ export function repeatLostWrites(fetchApi: FetchApi): FetchApi {
       const remember = (isLost: boolean) =>
         unsettled.set(key, { request, isLost, at: Date.now() });
 
-      let response = last?.isLost ? undefined : await sendFirst(send);
-      if (!response) {
-        remember(true);
-        response = await repeat(send);
-      }
+      const { response, isPending = false } = await settle(
+        send,
+        last?.isLost,
+      ).catch(error => {
+        if (isOutcomeUnknown(error)) remember(true);
+        throw error;
+      });
       if (isFinal(response)) unsettled.delete(key);
-      else remember(false);
+      else remember(isPending);
       // A new write may undo an unsettled one, as Resume undoes Suspend. Repeating that one must then take effect again.
       if (response.ok && !last) unsettled.clear();
       return response;
@@ -63,29 +68,39 @@ function isFinal({ status }: Response): boolean {
   return status < 500 && status !== 401 && status !== 429;
 }
 
-/** Undefined if the response was lost: the connection failed, or a proxy answered in the backend's place. */
-async function sendFirst(
+/** Sends a write until the backend's own response arrives. */
+async function settle(
   send: () => Promise<Reply>,
-): Promise<Response | undefined> {
-  try {
-    const { response, backendError } = await send();
-    return response.status < 500 || backendError ? response : undefined;
-  } catch (error) {
-    // Without a session, Backstage doesn't even send the request.
-    if (Object(error).statusCode === 401) throw error;
-    return undefined;
-  }
-}
-
-async function repeat(send: () => Promise<Reply>): Promise<Response> {
-  let reply: Reply | undefined;
+  wasLost = false,
+): Promise<Reply> {
+  let reply = wasLost ? undefined : await trySend(send, true);
+  // Without an error of the backend, a proxy has answered in its place.
+  if (reply && (reply.response.status < 500 || reply.backendError))
+    return reply;
   for (const ms of PAUSES_MS) {
     await new Promise(resolve => setTimeout(resolve, ms));
-    reply = await send().catch(() => undefined);
-    if (reply?.response.ok || (reply?.backendError && isFinal(reply.response)))
-      return reply.response;
+    reply = await trySend(send, false);
+    if (reply?.response.ok || reply?.isPending) return reply;
+    if (reply?.backendError && isFinal(reply.response)) return reply;
   }
   throw new OutcomeUnknownError(reply?.backendError);
+}
+
+/** Undefined if the connection failed. */
+async function trySend(
+  send: () => Promise<Reply>,
+  isFirst: boolean,
+): Promise<Reply | undefined> {
+  try {
+    return await send();
+  } catch (error) {
+    // Without a session, Backstage doesn't even send the request.
+    if (isFirst && Object(error).statusCode === 401) throw error;
+    // Each repeat would keep the user waiting as long again.
+    if (error instanceof DeadlineError)
+      throw new OutcomeUnknownError(error.message);
+    return undefined;
+  }
 }
 
 /** Rejects if the connection breaks before the end of the body. */
@@ -93,7 +108,8 @@ async function readReply(response: Response): Promise<Reply> {
   const text = await response.clone().text();
   try {
     const { name, message } = JSON.parse(text).error;
-    return { response, backendError: name && message };
+    const isPending = name === 'OutcomeUnknownError';
+    return { response, backendError: name && message, isPending };
   } catch {
     return { response };
   }

@@ -14,6 +14,7 @@ export class TcpProxy {
   readonly connectionTimes: number[] = [];
   readonly #server: Server;
   readonly #sockets = new Set<Socket>();
+  #isPaused = false;
 
   private constructor(server: Server, host: string) {
     this.#server = server;
@@ -41,6 +42,17 @@ export class TcpProxy {
     return proxy;
   }
 
+  /** Keeps the connections open, but passes nothing on, like a service that hangs. */
+  pause(): void {
+    this.#isPaused = true;
+    for (const socket of this.#sockets) socket.pause();
+  }
+
+  resume(): void {
+    this.#isPaused = false;
+    for (const socket of this.#sockets) socket.resume();
+  }
+
   close(): Promise<void> {
     for (const socket of this.#sockets) socket.destroy();
     return new Promise(resolve => {
@@ -63,5 +75,6 @@ export class TcpProxy {
       });
     }
     incoming.pipe(outgoing).pipe(incoming);
+    if (this.#isPaused) this.pause();
   }
 }

@@ -2,6 +2,7 @@ import { ServiceUnavailableError } from '@backstage/errors';
 import { canonicalJson } from '../domain/digest';
 import type { Sealer } from '../domain/workload/seals/Sealer';
 import { getErrorMessage } from '../domain/text';
+import { hasErrorName } from '../runtime/hasErrorName';
 import { shareReads } from '../runtime/shareReads';
 import type { ClusterStore } from './ClusterStore';
 import type { LeaseNote } from './KubeLeaseNote';
@@ -23,6 +24,8 @@ export class StopLease {
   copy: Copy | undefined;
   /** Why the last read failed. */
   error: string | undefined;
+  /** True if the API server didn't answer the last read. Watches take minutes to notice that. */
+  isUnanswered = false;
   readonly #note: LeaseNote;
   readonly #sealer: Sealer;
   readonly #read = shareReads(() => this.#fetch());
@@ -76,8 +79,10 @@ export class StopLease {
         ? { ...this.#verify(stored.text, scope), version: stored.version }
         : { stops: [] };
       this.error = undefined;
+      this.isUnanswered = false;
       return this.copy;
     } catch (error) {
+      this.isUnanswered = hasErrorName(error, 'ServiceUnavailableError');
       this.error = `Can't read the emergency stops of cluster "${
         this.store.name
       }": ${getErrorMessage(error)}`;

@@ -2,6 +2,7 @@ import type {
   NotificationSendOptions,
   NotificationService,
 } from '@backstage/plugin-notifications-node';
+import { showDirectionControls } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { truncate } from '../domain/text';
 
 /** Users turn off topics by these names, so they never change. */
@@ -43,7 +44,7 @@ const WORD_JOINER = '\u2060';
  */
 function neutralizeMarkup(text: string): string {
   return (
-    text
+    showDirectionControls(text)
       // They begin tags, quotes and code, and a joiner beside them changes nothing in Slack.
       .replace(/[<>`]/g, lookAlike)
       // Between letters or digits, as in `2*100` and `max_cpu`, they mean nothing.

@@ -2,8 +2,6 @@ import type { ApprovalRequest } from '@agent-workloads/backstage-plugin-agent-wo
 import { InputError } from '@backstage/errors';
 import { isRecord } from '../../core/domain/isRecord';
 
-/** The same limit as for a proposal. */
-const MAX_NESTING_DEPTH = 64;
 const MAX_METADATA_BYTES = 4 * 1024;
 /** The resource allows only these control characters in the objective of a workload. */
 const CONTROL_CHARACTER = /[^\P{Cc}\t\n\r\u0080-\u009f]/u;
@@ -36,23 +34,6 @@ export function normalizeRequest(request: ApprovalRequest): ApprovalRequest {
     approvers: withoutBlanks(request.approvers),
     mustInclude: withoutBlanks(request.mustInclude),
   };
-}
-
-/** Call this before anything else walks a request: thousands of levels overflow the stack. */
-export function assertShallow(request: object): void {
-  for (const [field, value] of Object.entries(request))
-    if (isDeeperThan(value, MAX_NESTING_DEPTH - 1))
-      throw new InputError(
-        `${field} has more than ${MAX_NESTING_DEPTH} nested levels. Send flatter data, or a file`,
-      );
-}
-
-function isDeeperThan(value: unknown, levels: number): boolean {
-  if (typeof value !== 'object' || value === null) return false;
-  return (
-    levels === 0 ||
-    Object.values(value).some(inner => isDeeperThan(inner, levels - 1))
-  );
 }
 
 function normalizeAction(

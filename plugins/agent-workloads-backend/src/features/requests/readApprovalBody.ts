@@ -4,7 +4,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError } from '@backstage/errors';
 import { raw, Router } from 'express';
-import { assertShallow } from './normalizeRequest';
+import { assertBodyLimits } from '../../core/api/rest/bodyLimits';
 import { isRecord } from '../../core/domain/isRecord';
 import { getErrorMessage } from '../../core/domain/text';
 import { spec } from '../../schema/openapi.generated';
@@ -39,7 +39,7 @@ function parseBody(bytes: Buffer): unknown {
   if ('problem' in reading)
     throw new InputError(`The request can't be read: ${reading.problem}`);
   try {
-    assertShallow(Object(JSON.parse(reading.text)));
+    assertBodyLimits(JSON.parse(reading.text));
     const body = exactNumbers(reading.text);
     return checkFields(body, spec.components.schemas.ApprovalRequest, '');
   } catch (error) {

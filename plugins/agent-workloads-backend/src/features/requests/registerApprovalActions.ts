@@ -1,7 +1,7 @@
 import { exactNumbers } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { InputError } from '@backstage/errors';
 import type { z as zod, ZodTypeAny } from 'zod/v3';
-import { assertShallow } from './normalizeRequest';
+import { assertBodyLimits } from '../../core/api/rest/bodyLimits';
 import { withdrawRequest } from './answers';
 import type { LongPolls } from './LongPolls';
 import { submitRequest } from './submitRequest';
@@ -207,7 +207,7 @@ function registerRequestApproval(services: RequestServices): void {
         }),
     },
     async action({ input: { idempotencyKey, ...sent }, credentials }) {
-      assertShallow(sent);
+      assertBodyLimits(sent);
       assertSafeNumbers(sent);
       // Repairs lone surrogates, as the REST API does.
       const request = exactNumbers(JSON.stringify(sent)) as typeof sent;

@@ -220,7 +220,7 @@ export const DecisionForm = (props: {
         </Notice>
       )}
       <NewerRunConfirmation check={props.decision.newerRuns} />
-      {props.lacksContext && (
+      {props.lacksContext && !sending && (
         <Notice severity="warning">{t('gate.context.required')}</Notice>
       )}
       {isStopped && (

@@ -1,3 +1,4 @@
+import { showDirectionControls } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { makeStyles } from '@material-ui/core/styles';
 import { toneColor, toneTint } from '../../shared/theme/toneColors';
 import { splitAtMatches } from './logRecord';
@@ -18,10 +19,10 @@ export const HighlightedText = (props: { text: string; search: string }) => {
       {splitAtMatches(props.text, props.search).map((part, index) =>
         index % 2 === 1 ? (
           <mark key={index} className={classes.found}>
-            {part}
+            {showDirectionControls(part)}
           </mark>
         ) : (
-          part
+          showDirectionControls(part)
         ),
       )}
     </>

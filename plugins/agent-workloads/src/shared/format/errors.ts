@@ -31,7 +31,7 @@ export function asError(cause: unknown): Error {
 
 /** Whether nobody knows if the write took effect. A page must not say that it failed. */
 export const isOutcomeUnknown = (error: unknown): boolean =>
-  error instanceof OutcomeUnknownError;
+  error instanceof ApiError && error.code === 'OutcomeUnknownError';
 
 /** Whether a request of the scaffolder's client got no response, or only a proxy's. That client has only text for this. */
 export const isScaffolderResponseLost = (error: unknown): boolean =>

@@ -57,7 +57,7 @@ const MAX_BUFFERED_BYTES = 8 * 1024 * 1024;
 /** File lists that one request reads at the same time: a run may have hundreds of steps. */
 const READ_CONCURRENCY = 8;
 /** A user is waiting for the response. */
-const TIMEOUT_MS = 30_000;
+const TIMEOUT_MS = 15_000;
 const NO_CONTENT = {
   contentType: 'application/octet-stream',
   view: 'download',

@@ -30,7 +30,7 @@ import {
 } from './showGateValues';
 import type { ArtifactServices } from './services';
 
-const TIMEOUT_MS = 30_000;
+const TIMEOUT_MS = 15_000;
 const NOT_COVERED =
   "The gate opened before an upgrade of Backstage, so an approval doesn't cover this file. Download it to read it.";
 

@@ -99,6 +99,7 @@ export function addClusterRoutes(
     const healthy =
       policy.healthy &&
       [...clusters.values()].every(isReachable) &&
+      !services.stops.leases.some(({ isUnanswered }) => isUnanswered) &&
       services.healthChecks.every(isHealthy => isHealthy());
     res.status(healthy ? 200 : 503).json({ healthy });
   });

@@ -11,6 +11,7 @@ export type RestServices = EntityServices &
   Pick<
     CoreServices,
     | 'config'
+    | 'db'
     | 'environmentSources'
     | 'healthChecks'
     | 'httpAuth'

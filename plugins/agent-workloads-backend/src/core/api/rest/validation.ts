@@ -1,6 +1,8 @@
 import { createValidatedOpenApiRouterFromGeneratedEndpointMap } from '@backstage/backend-openapi-utils';
 import { json, type Router } from 'express';
 import { spec } from '../../../schema/openapi.generated';
+import { parseJson } from '../../domain/parseJson';
+import { assertBodyLimits } from './bodyLimits';
 
 /** Enough for the largest body that the document allows: manifests, and a proposal with two policies. */
 export const BODY_LIMIT = '2mb';
@@ -17,6 +19,9 @@ export function createValidationRouter({ responses = false } = {}): Router {
     middleware: [
       json({
         limit: BODY_LIMIT,
+        // Before the reviver, which recurses.
+        verify: (_req, _res, bytes) =>
+          assertBodyLimits(parseJson(new TextDecoder().decode(bytes))),
         // Clients that truncate text can leave a lone surrogate, which can't be digested.
         reviver: (_key, value) =>
           typeof value === 'string'

@@ -26,6 +26,8 @@ import { findAwsDomain, resolveRegionalEndpoint } from './awsEndpoint';
 import { borrowGlobalAgents } from './borrowGlobalAgents';
 
 const CONNECT_TIMEOUT_MS = 3_000;
+/** Shorter than the 20 seconds after which a page gives up, so that it can name the bucket. */
+const RESPONSE_TIMEOUT_MS = 10_000;
 /** Without data for this time, the store counts as unavailable. */
 const IDLE_TIMEOUT_MS = 20_000;
 
@@ -79,8 +81,8 @@ export class S3ArtifactStore implements ArtifactStore {
       Range: range,
     });
     try {
-      const response = await this.#send(client =>
-        client.send(command, { abortSignal: signal }),
+      const response = await this.#send(signal, (client, options) =>
+        client.send(command, options),
       );
       const contentLength = response.ContentLength ?? 0;
       const total = /\/([0-9]+)$/.exec(response.ContentRange ?? '')?.[1];
@@ -111,8 +113,8 @@ export class S3ArtifactStore implements ArtifactStore {
           MaxKeys: Math.min(maxKeys - found.length, PAGE_SIZE),
           ContinuationToken: token,
         });
-        const page = await this.#send(client =>
-          client.send(command, { abortSignal: signal }),
+        const page = await this.#send(signal, (client, options) =>
+          client.send(command, options),
         );
         found.push(...(page.Contents ?? []).flatMap(toListedArtifacts));
         // Some stores send an empty token with the last page.
@@ -149,13 +151,25 @@ export class S3ArtifactStore implements ArtifactStore {
     this.#client.destroy();
   }
 
-  async #send<T>(send: (client: S3Client) => Promise<T>): Promise<T> {
+  async #send<T>(
+    signal: AbortSignal,
+    send: (
+      client: S3Client,
+      options: { abortSignal: AbortSignal },
+    ) => Promise<T>,
+  ): Promise<T> {
+    // It ends with the response's headers, because a download can take any time.
+    const deadline = new AbortController();
+    const timer = setTimeout(() => deadline.abort(), RESPONSE_TIMEOUT_MS);
+    const options = { abortSignal: AbortSignal.any([signal, deadline.signal]) };
     try {
-      return await send(this.#client);
+      return await send(this.#client, options);
     } catch (error) {
       const regional = this.inRegion(findRedirectRegion(error));
       if (regional === this) throw error;
-      return send(regional.#client);
+      return await send(regional.#client, options);
+    } finally {
+      clearTimeout(timer);
     }
   }
 
@@ -198,7 +212,8 @@ export class S3ArtifactStore implements ArtifactStore {
     }
     return new ServiceUnavailableError(
       `The S3 service ${this.#displayName} ${
-        describeCertificateError(error) ?? 'does not answer. Try again'
+        describeCertificateError(error) ??
+        `does not answer for the bucket ${bucket}. Try again`
       }`,
       error,
     );

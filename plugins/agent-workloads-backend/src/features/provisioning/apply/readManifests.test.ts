@@ -99,11 +99,3 @@ it('refuses the same object twice, whatever the version of its API', () => {
     'manifests[1] is the same object as manifests[0]',
   ]);
 });
-
-it('refuses what is nested deeper than any object, without running out of stack', () => {
-  let deep: object = {};
-  for (let level = 0; level < 100_000; level++) deep = { deep };
-  expect(problemsOf(configMap({}, { data: deep }))).toEqual([
-    expect.stringMatching(/is nested deeper than 40 levels/),
-  ]);
-});

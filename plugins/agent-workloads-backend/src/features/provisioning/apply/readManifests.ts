@@ -21,8 +21,6 @@ const FORBIDDEN_METADATA_FIELDS = [
   'deletionGracePeriodSeconds',
   'selfLink',
 ];
-/** Deeper than any Kubernetes object. */
-const MAX_DEPTH = 40;
 
 /** The readable manifests with their paths, and all problems. */
 export interface ParsedManifests {
@@ -65,8 +63,6 @@ function withDefaultNamespace(
 
 function validateStructure(value: unknown, path: string): ManifestProblem[] {
   if (!isRecord(value)) return [{ path, message: 'must be an object' }];
-  if (computeDepth(value) > MAX_DEPTH)
-    return [{ path, message: `is nested deeper than ${MAX_DEPTH} levels` }];
   const { apiVersion, kind, metadata, status } = value;
   const problems: ManifestProblem[] = [];
   const add = (field: string, message: string) =>
@@ -118,17 +114,4 @@ function isStringMap(value: unknown): boolean {
     isRecord(value) &&
     Object.values(value).every(text => typeof text === 'string')
   );
-}
-
-/** No recursion: a deep object would overflow the stack. */
-function computeDepth(value: unknown): number {
-  let level: unknown[] = [value];
-  let depth = 0;
-  while (level.length > 0 && depth <= MAX_DEPTH) {
-    level = level.flatMap(part =>
-      typeof part === 'object' && part !== null ? Object.values(part) : [],
-    );
-    depth += 1;
-  }
-  return depth;
 }
