@@ -511,13 +511,15 @@ export const SIGNAL_CHANNEL = 'agent-workloads';
 /** The `uid` of the signal that the emergency stops have changed. @public */
 export const STOPS_SIGNAL_UID = 'emergency-stops';
 /**
- * The signal that a workload has changed. Any signed-in user may receive it, so it contains only the UID: a name
+ * The signal that a workload has changed. Any signed-in user may receive it, so it names only the UID: a name
  * would reveal the workload to users who may not read it.
  * @public
  */
 export type WorkloadSignal = {
   /** `metadata.uid` of the workload. */
   uid: string;
+  /** True if its run may just have begun to wait at a gate. */
+  isAtGate?: boolean;
 };
 /** A request for approval from a client, such as a script, an agent or a software template. @public */
 export type ApprovalRequest = Schemas['ApprovalRequest'];

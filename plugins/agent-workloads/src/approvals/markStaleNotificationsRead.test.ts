@@ -1,6 +1,7 @@
 import {
   getRunPath,
   markStaleNotificationsRead,
+  markViewedNotificationsRead,
 } from './markStaleNotificationsRead';
 
 const run = (name: string, ...gates: Array<[string, boolean]>) => ({
@@ -14,7 +15,10 @@ async function getMarkedAsRead(
   notices: Record<string, [topic: string, link: string]>,
   options: { pathname?: string; cluster?: object; nextCursor?: string } = {},
 ) {
-  const { pathname = '/catalog', cluster = { healthy: true } } = options;
+  const {
+    pathname = '/agent-workloads/main/demo/z',
+    cluster = { healthy: true },
+  } = options;
   const updateNotifications = jest.fn().mockResolvedValue([]);
   const notifications = Object.entries(notices).map(([id, [topic, link]]) => ({
     id,
@@ -24,13 +28,15 @@ async function getMarkedAsRead(
     run('a', ['one', true]),
     run('b', ['one', true], ['two', false]),
   ];
+  const inbox = {
+    getNotifications: async () => ({ notifications }),
+    updateNotifications,
+  };
+  await markViewedNotificationsRead(inbox, pathname);
   await markStaleNotificationsRead(
+    inbox,
     {
-      getNotifications: async () => ({ notifications, totalCount: 0 }) as never,
-      updateNotifications,
-    },
-    {
-      pathname,
+      waiting: items.length,
       links: {
         workloads: () => '/agent-workloads',
         workload: ref =>
@@ -67,6 +73,15 @@ it('reads nothing while more gates wait than one page lists', async () => {
   expect(
     await getMarkedAsRead(APPROVAL_NOTIFICATIONS, { nextCursor: 'next' }),
   ).toEqual([]);
+});
+
+it('asks for nothing if it knows that they are more', async () => {
+  const inbox = { getNotifications: jest.fn(), updateNotifications: jest.fn() };
+  const { signal } = new AbortController();
+  await markStaleNotificationsRead(inbox, { waiting: 101 } as never, {
+    signal,
+  });
+  expect(inbox.getNotifications).not.toHaveBeenCalled();
 });
 
 it.each([

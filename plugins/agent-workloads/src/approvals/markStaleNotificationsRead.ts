@@ -2,10 +2,7 @@ import type { AgentWorkloadsApi } from '@agent-workloads/backstage-plugin-agent-
 import type { Links } from '../shared/hooks/useLinks';
 
 /** Topics of the notifications that ask for a decision. */
-const APPROVAL_TOPICS: readonly (string | undefined)[] = [
-  'gate-waiting',
-  'gate-reminder',
-];
+const APPROVAL_TOPICS = ['gate-waiting', 'gate-reminder'];
 const PAGE_SIZE = 100;
 
 /** These pages have a word before the cluster's name. */
@@ -19,7 +16,11 @@ export function getRunPath(address: string): string {
 
 /** The notifications of the user. */
 export interface Inbox {
-  getNotifications(options: { read: boolean }): Promise<{
+  getNotifications(options: {
+    read: boolean;
+    limit: number;
+    topic?: string;
+  }): Promise<{
     notifications: Array<{
       id: string;
       payload: { link?: string; topic?: string };
@@ -36,27 +37,61 @@ interface InboxDependencies {
   links: Pick<Links, 'workloads' | 'workload'>;
 }
 
-/** Marks notifications as read if the user looks at their run, or if their gate does not wait for the user any more. */
+/** Marks the recent notifications about a run or job as read, because the user looks at its page. */
+export async function markViewedNotificationsRead(
+  inbox: Inbox,
+  pathname: string,
+): Promise<number> {
+  const { notifications } = await inbox.getNotifications({
+    read: false,
+    limit: PAGE_SIZE,
+  });
+  return markRead(
+    inbox,
+    notifications.filter(
+      ({ payload: { link = '' } }) => getRunPath(link) === getRunPath(pathname),
+    ),
+  );
+}
+
+/** Marks notifications as read if their gate does not wait for the user any more. `waiting` runs still do. */
 export async function markStaleNotificationsRead(
   inbox: Inbox,
-  { pathname, ...deps }: InboxDependencies & { pathname: string },
+  { waiting, ...deps }: InboxDependencies & { waiting: number },
   options: { signal: AbortSignal },
 ): Promise<number> {
-  const { notifications } = await inbox.getNotifications({ read: false });
-  const ours = notifications.flatMap(({ id, payload: { link = '', topic } }) =>
-    link.startsWith(`${deps.links.workloads()}/`)
-      ? [{ id, link, asks: APPROVAL_TOPICS.includes(topic) }]
-      : [],
+  // The cleanup can wait until the inbox has shrunk to one page.
+  if (waiting > PAGE_SIZE) return 0;
+  const pages = await Promise.all(
+    APPROVAL_TOPICS.map(topic =>
+      inbox.getNotifications({
+        read: false,
+        topic,
+        limit: waiting + PAGE_SIZE,
+      }),
+    ),
   );
-  const isStale = ours.some(({ asks }) => asks)
-    ? await loadStaleGateCheck(deps, options)
-    : () => false;
-  const ids = ours
-    .filter(
-      ({ link, asks }) =>
-        getRunPath(link) === getRunPath(pathname) || (asks && isStale(link)),
-    )
-    .map(({ id }) => id);
+  // An older Backstage ignores the filter.
+  const asking = pages.flatMap(({ notifications }, index) =>
+    notifications.filter(
+      ({ payload: { link, topic } }) =>
+        topic === APPROVAL_TOPICS[index] &&
+        link?.startsWith(`${deps.links.workloads()}/`),
+    ),
+  );
+  if (asking.length === 0) return 0;
+  const isStale = await loadStaleGateCheck(deps, options);
+  return markRead(
+    inbox,
+    asking.filter(({ payload: { link = '' } }) => isStale(link)),
+  );
+}
+
+async function markRead(
+  inbox: Inbox,
+  notifications: ReadonlyArray<{ id: string }>,
+): Promise<number> {
+  const ids = notifications.map(({ id }) => id);
   if (ids.length > 0) await inbox.updateNotifications({ ids, read: true });
   return ids.length;
 }
@@ -73,7 +108,6 @@ async function loadStaleGateCheck(
     { waitingForMe: true, limit: PAGE_SIZE },
     options,
   );
-  // Paging would make each page load cost more as the inbox grows. The cleanup can wait until it has shrunk.
   if (nextCursor) return () => false;
   const waiting = new Set<string>();
   for (const run of items)

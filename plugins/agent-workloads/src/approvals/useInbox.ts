@@ -73,6 +73,6 @@ export function useInbox(
         previews: page.items.map(run => previews.get(getVersion(run))),
       };
     },
-    FOLLOW_ALL,
+    { ...FOLLOW_ALL, showsNewGates: true },
   );
 }

@@ -10,10 +10,11 @@ import {
 import { useServerQuery } from '../shared/hooks/useServerQuery';
 import {
   markStaleNotificationsRead,
+  markViewedNotificationsRead,
   getRunPath,
 } from './markStaleNotificationsRead';
 
-/** Marks stale notifications as read when the inbox or the plugin's page changes. All callers share one query. */
+/** Marks notifications as read when the inbox changes or a run's page opens. All callers share the queries. */
 export function useNotificationCleanup(): void {
   // Not every app has notifications.
   const inbox = useApiHolder().get(notificationsApiRef);
@@ -22,12 +23,21 @@ export function useNotificationCleanup(): void {
   const pathname = useRunPath();
   const waiting = useWaitingCount();
   useServerQuery(
-    ['inbox', waiting, pathname.startsWith(links.workloads()) && pathname],
+    ['inbox', waiting],
     async (api, options) =>
-      inbox
-        ? markStaleNotificationsRead(inbox, { api, links, pathname }, options)
+      inbox && waiting !== undefined
+        ? markStaleNotificationsRead(inbox, { api, links, waiting }, options)
         : 0,
     { enabled: inbox !== undefined && waiting !== undefined },
+  );
+  // A run's path has its cluster, namespace and name. No list has as many parts.
+  const isRunPage =
+    pathname.startsWith(`${links.workloads()}/`) &&
+    pathname.split('/').length > 4;
+  useServerQuery(
+    ['inbox', waiting, pathname],
+    async () => (inbox ? markViewedNotificationsRead(inbox, pathname) : 0),
+    { enabled: inbox !== undefined && waiting !== undefined && isRunPage },
   );
 }
 

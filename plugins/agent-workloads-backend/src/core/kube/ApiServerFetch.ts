@@ -19,10 +19,22 @@ export interface SetupProblem {
   isOptional?: true;
 }
 
+/** What one RBAC rule allows. */
+export interface ResourceRule {
+  verbs?: string[];
+  apiGroups?: string[];
+  resources?: string[];
+  resourceNames?: string[];
+}
+
 /** The parts of the API server's answers that the checks read. */
 interface ApiServerResponseBody {
   message?: string;
-  status?: { allowed?: boolean; userInfo?: { username?: string } };
+  status?: {
+    allowed?: boolean;
+    userInfo?: { username?: string };
+    resourceRules?: ResourceRule[] | null;
+  };
   resources?: Array<{ kind: string }>;
   components?: { schemas?: Record<string, Schema> };
   items?: Array<{

@@ -8,6 +8,7 @@ import {
   type GateLink,
   type WorkloadGate,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import DataLoader from 'dataloader';
 import type { Knex } from 'knex';
 import { computeDigest } from '../domain/digest';
 import type { IsolatedSteps } from '../domain/pipeline/network/isolation';
@@ -153,6 +154,8 @@ export const AFTER_CURSOR_SQL = '(at, workflow_uid, node_id) < (?, ?, ?)';
  */
 const toOpenGateClusterKey = (clusterUid: string) => `open ${clusterUid}`;
 
+type GateKey = Pick<GateEvaluation, 'workflowUid' | 'nodeId'>;
+
 type GateTry = Pick<
   GateEvaluation,
   'workflowUid' | 'nodeId' | 'openedAt' | 'input' | 'workloadUid'
@@ -173,6 +176,11 @@ const toSetAsideKey = ({
 /** Stores the policy input of past gates: for policy trials, and to know which steps people approved. */
 export class GateEvaluationStore {
   readonly #db: Knex;
+  /** Batches concurrent reads, because each row of the inbox compares its gate with up to 40 others. */
+  readonly #records = new DataLoader(
+    (gates: readonly GateKey[]) => this.#readRecords(gates),
+    { cache: false, maxBatchSize: PAGE_SIZE, batchScheduleFn: setImmediate },
+  );
 
   constructor(db: Knex) {
     this.#db = db;
@@ -221,7 +229,7 @@ export class GateEvaluationStore {
 
   /** What the policies saw at a gate, whether it has ended or not. */
   async getRecorded(
-    gate: Pick<GateEvaluation, 'workflowUid' | 'nodeId'>,
+    gate: GateKey,
   ): Promise<
     | Pick<
         GateEvaluation,
@@ -229,10 +237,29 @@ export class GateEvaluationStore {
       >
     | undefined
   > {
-    const row = await this.#db<GateEvaluationRow>('gate_cases')
-      .where({ workflow_uid: gate.workflowUid, node_id: gate.nodeId })
-      .first('record');
-    return row && parseGateEvaluation(row.record);
+    return this.#records.load(gate);
+  }
+
+  async #readRecords(
+    gates: readonly GateKey[],
+  ): Promise<Array<GateEvaluation | undefined>> {
+    // Without the list of Workflows, SQLite scans the whole table.
+    const rows = await this.#db<GateEvaluationRow>('gate_cases')
+      .whereIn('workflow_uid', [
+        ...new Set(gates.map(each => each.workflowUid)),
+      ])
+      .whereIn(
+        ['workflow_uid', 'node_id'],
+        gates.map(({ workflowUid, nodeId }) => [workflowUid, nodeId]),
+      )
+      .select('workflow_uid', 'node_id', 'record');
+    const records = new Map(
+      rows.map(row => [
+        `${row.workflow_uid} ${row.node_id}`,
+        parseGateEvaluation(row.record),
+      ]),
+    );
+    return gates.map(each => records.get(`${each.workflowUid} ${each.nodeId}`));
   }
 
   /** The latest gates of a pipeline that opened since a time, and that let their runs go on, or are still open. */
@@ -377,7 +404,7 @@ export class GateEvaluationStore {
   async get(
     clusterUid: string,
     { namespace, pipeline }: PipelineKey,
-    gate: Pick<GateEvaluation, 'workflowUid' | 'nodeId'>,
+    gate: GateKey,
   ): Promise<GateEvaluation | undefined> {
     const row = await this.#withVerdict()
       .where({ workflow_uid: gate.workflowUid, node_id: gate.nodeId })

@@ -53,7 +53,7 @@ export async function checkStart(
   const { stop, attempt, template, environment, now, seals } = observed;
   const history = readAttemptHistory(
     { store: ports.store, stored: observed.workload, seals },
-    attempt > 1 ? await ports.history.listAttempts(seals.scope) : [],
+    attempt > 1 ? await ports.history.listAttemptBriefs(seals.scope) : [],
   );
   const last = await findEarlierValues(ports, observed, history);
   const repeated = repeatValues(last, observed);

@@ -158,7 +158,7 @@ async function wasSentBack(
   { attempt, seals }: ObservedWorkload,
 ): Promise<boolean> {
   if (attempt === 1) return false;
-  const earlier = (await history.listAttempts(seals.scope)).filter(
+  const earlier = (await history.listAttemptBriefs(seals.scope)).filter(
     record => record.attempt < attempt,
   );
   const [last] = earlier

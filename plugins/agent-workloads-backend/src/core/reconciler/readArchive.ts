@@ -47,7 +47,7 @@ export async function listFailedWorkflowUids(
   attempt: number,
 ): Promise<string[]> {
   if (attempt === 1) return [];
-  const earlier = await history.listAttempts(scope);
+  const earlier = await history.listAttemptBriefs(scope);
   const success = earlier.findIndex(({ phase }) => phase === 'Completed');
   return earlier
     .slice(0, success === -1 ? undefined : success)

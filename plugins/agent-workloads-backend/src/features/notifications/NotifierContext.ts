@@ -19,7 +19,7 @@ export interface NotifierOptions {
     'listForWorkload' | 'has' | 'put' | 'listOpenWorkloads' | 'close' | 'prune'
   >;
   jobs: Pick<JobStore, 'recordRunEnd' | 'subjects'>;
-  history: Pick<History, 'get' | 'list' | 'listAttempts'>;
+  history: Pick<History, 'get' | 'list' | 'listAttemptBriefs'>;
   sealer: Sealer;
   clock: Clock;
   logger: LoggerService;

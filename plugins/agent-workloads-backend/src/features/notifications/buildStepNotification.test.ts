@@ -37,7 +37,7 @@ function startNotifier(cluster: Cluster, owner?: string): Notifier {
     clock,
     history: {
       list: query => history.list(query),
-      listAttempts: key => history.listAttempts(key),
+      listAttemptBriefs: key => history.listAttemptBriefs(key),
       async get(key) {
         const run = await history.get(key);
         return run && { ...run, owner };

@@ -17,7 +17,7 @@ export async function readPreviousAttempts(
   run: AttemptRecord,
 ): Promise<PreviousAttempt[]> {
   if (run.attempt === 1) return [];
-  const records = await context.options.history.listAttempts(run);
+  const records = await context.options.history.listAttemptBriefs(run);
   return summarizePreviousAttempts(
     run.attempt,
     records,

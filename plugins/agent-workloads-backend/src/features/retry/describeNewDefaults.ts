@@ -2,7 +2,7 @@ import { agentWorkloadArtifactReadPermission } from '@agent-workloads/backstage-
 import type { LiveWorkload } from '../../core/api/read/LiveWorkloads';
 import { showParameterChanges } from '../../core/api/views/showParameters';
 import { truncate } from '../../core/domain/text';
-import type { AttemptRecord } from '../../core/storage/history/records';
+import type { AttemptBrief } from '../../core/storage/history/attemptBrief';
 import type { CallContext } from '../../core/api/callers/CallerResolver';
 import type { RetryServices } from './services';
 
@@ -13,7 +13,7 @@ const MAX_VALUE_LENGTH = 100;
 export async function describeNewDefaults(
   context: CallContext<RetryServices>,
   live: LiveWorkload,
-  records: readonly AttemptRecord[],
+  records: readonly AttemptBrief[],
 ): Promise<string[]> {
   const { permitted } = await context.permissions.authorize(
     context.credentials,

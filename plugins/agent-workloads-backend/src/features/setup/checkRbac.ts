@@ -7,9 +7,11 @@ import {
   findMissingPermissions,
   formatPermission,
   listNeededPermissions,
+  type Permission,
   reviewPermission,
 } from '../../core/kube/manifests/permissions';
 import { PORTAL_RIGHTS } from '../../core/kube/manifests/rights.generated';
+import { omitGranted } from './omitGranted';
 
 const SYSTEM_NAMESPACE = 'agent-workloads-system';
 
@@ -66,11 +68,9 @@ export async function checkRbac(options: {
   ];
   const problems: SetupProblem[] = [];
   for (const { where, namespace, rights, cure } of scopes) {
-    const missing = await findMissingPermissions(
-      apiFetch,
-      rights,
-      namespace,
-    ).catch((error: Error) => error);
+    const missing = await listLacking(apiFetch, rights, namespace).catch(
+      (error: Error) => error,
+    );
     // The permissions may well be there, so this doesn't prevent a start.
     if (!Array.isArray(missing))
       return [
@@ -108,7 +108,7 @@ export async function checkConnectedRbac(
     readOnly ? 'readOnly' : 'connected',
     connection,
   );
-  const missing = await findMissingPermissions(apiFetch, rights, namespace);
+  const missing = await listLacking(apiFetch, rights, namespace);
   if (missing.length === 0) return [];
   const role = getConnectionRole(connection);
   const lacks =
@@ -126,6 +126,15 @@ export async function checkConnectedRbac(
       ],
     },
   ];
+}
+
+async function listLacking(
+  apiFetch: ApiServerFetch,
+  rights: readonly Permission[],
+  namespace: string,
+): Promise<Permission[]> {
+  const doubtful = await omitGranted(apiFetch, rights, namespace);
+  return findMissingPermissions(apiFetch, doubtful, namespace);
 }
 
 export function getConnectionRole({

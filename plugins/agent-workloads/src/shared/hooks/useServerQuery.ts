@@ -16,6 +16,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { agentWorkloadsApiRef } from '../../api';
 import { asError, isOutcomeUnknown } from '../format/errors';
+import { DeadlineError } from '../withDeadline';
 import { type PollTurn, usePagePoll } from './usePagePoll';
 import { useSignals } from './useSignals';
 
@@ -186,6 +187,8 @@ export type LiveOptions<T> = {
   isAffectedBy?(uid: string, data: T | undefined): boolean;
   /** True if it shows many runs, so that signals refetch it less often. */
   isList?: boolean;
+  /** True if a new gate doesn't wait for the list's next turn. */
+  showsNewGates?: boolean;
   /** Its turn among the page's polls, `rest` by default. `often` polls beside those, and `never` not at all. */
   poll?: PollTurn | 'often' | 'never';
   /** Whether a change is likely soon, e.g. the end of a run. It then polls fast. */
@@ -222,6 +225,7 @@ export function useLiveQuery<T>(
   const {
     isAffectedBy,
     isList,
+    showsNewGates,
     isWaiting,
     finalAt,
     poll = finalAt === undefined ? 'rest' : 'never',
@@ -229,8 +233,9 @@ export function useLiveQuery<T>(
     enabled = true,
   } = options;
   const client = useQueryClient();
-  const hasSignals = useSignals(({ uid }) => {
+  const hasSignals = useSignals(({ uid, isAtGate }) => {
     if (document.hidden || !enabled) return;
+    if (showsNewGates && isAtGate && refetchNow(client, queryKey)) return;
     if (isAffectedBy?.(uid, client.getQueryData<T>(queryKey)))
       void refetchSoon(client, queryKey, isList ? LIST_THROTTLE_MS : 0);
   });
@@ -310,10 +315,32 @@ async function refetchSoon(
     intervalStart: Math.max(earliest, next),
     isFirst: throttledMs <= 0,
   });
-  // The answer of a running request may be older than the change.
-  await query.promise?.catch(() => {});
+  await refetchAfterRunning(client, query);
+}
+
+/** When each query last skipped its throttle. */
+const lastUrgentRefetches = new WeakMap<Query, number>();
+
+/** Refetches a list ahead of its turn. Returns false if it has done so in this interval, as under a flood of gates. */
+function refetchNow(client: QueryClient, queryKey: QueryKey): boolean {
+  const filters = { queryKey, exact: true };
+  const query = client.getQueryCache().find(filters);
+  const last = query && lastUrgentRefetches.get(query);
+  if (!query || Math.abs(Date.now() - (last ?? 0)) < LIST_THROTTLE_MS)
+    return false;
+  lastUrgentRefetches.set(query, Date.now());
+  void refetchAfterRunning(client, query);
+  return true;
+}
+
+/** The answer of a running request may be older than the change. */
+async function refetchAfterRunning(
+  client: QueryClient,
+  { queryKey, promise }: Query,
+): Promise<void> {
+  await promise?.catch(() => {});
   await client.refetchQueries(
-    { ...filters, type: 'active' },
+    { queryKey, exact: true, type: 'active' },
     { cancelRefetch: false },
   );
 }
@@ -327,9 +354,7 @@ async function withTimeout<T>(
   let timer: ReturnType<typeof setTimeout> | undefined;
   const timeout = new Promise<never>((_, reject) => {
     timer = setTimeout(() => {
-      const seconds = TIMEOUT_MS / 1000;
-      const message = `The backend didn’t respond within ${seconds} seconds.`;
-      reject(new ApiError(0, message));
+      reject(new DeadlineError(TIMEOUT_MS));
       controller.abort();
     }, TIMEOUT_MS);
   });

@@ -45,7 +45,7 @@ export async function buildRunRequest(
     ? keepHidden(request.changes, nextSpec)
     : keepTarget(request.changes, nextSpec, getTargetParameter(template));
   const spec = applyRunChanges(nextSpec, requested);
-  const records = await context.history.listAttempts(seals.scope);
+  const records = await context.history.listAttemptBriefs(seals.scope);
   const repeated = computeNextValues(live, records, spec);
   const workload = { metadata: { namespace, name }, spec: repeated.spec };
   await assertAdmitted(context.admit, {

@@ -67,7 +67,7 @@ export async function checkDecision(
   if (request.decision === 'sendBack') {
     const problem = findSendBackProblem(
       workload,
-      await context.history.listAttempts(workload.seals.scope),
+      await context.history.listAttemptBriefs(workload.seals.scope),
     );
     if (problem) throw new ConflictError(problem);
   }

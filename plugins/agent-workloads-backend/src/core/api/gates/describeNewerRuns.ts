@@ -177,7 +177,7 @@ async function findFirstStart(
   const { attempt, lineage, createdAt } = record;
   if (attempt === 1 || !getArchivedKind(record).isLaunched) return undefined;
   const isSealed = lineage && !lineage.isIncomplete;
-  const records = isSealed ? [] : await history.listAttempts(record);
+  const records = isSealed ? [] : await history.listAttemptBriefs(record);
   const attempts = records.map(toKnownAttempt);
   return resolveLineage(toKnownAttempt(record), {
     attempts,

@@ -18,7 +18,7 @@ export async function previewRunAgain(
   if (!live.kind.isLaunched) return { approverProblems: [] };
   const { store, stored, seals } = live;
   const { namespace, name } = stored.metadata;
-  const records = await context.history.listAttempts(seals.scope);
+  const records = await context.history.listAttemptBriefs(seals.scope);
   const { lineage, ...next } = computeNextValues(live, records);
   const { approverProblems } = await validateRunStart(
     {

@@ -72,6 +72,21 @@ it('tells browsers about changes, and not about what it finds at its start', asy
   expect(await heard()).toEqual([[['user:default/ada'], { uid }]]);
 });
 
+it('says when a run begins to wait at a gate, but not again for its next change', async () => {
+  const { clock, store, publish, look } = start();
+  look('ada');
+  for (const phase of ['Running', 'Suspended', 'Suspended'] as const) {
+    store.put(aWorkload({ status: { phase } }));
+    await clock.advance(10);
+  }
+  await clock.advance(1_000);
+  expect(publish.mock.calls.map(([{ message }]) => message)).toEqual([
+    { uid },
+    { uid, isAtGate: true },
+    { uid },
+  ]);
+});
+
 it('tells only people who look at workloads now, and may read this one', async () => {
   const { clock, look, heard } = start();
   expect(await heard()).toEqual([]);

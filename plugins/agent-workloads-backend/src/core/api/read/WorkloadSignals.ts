@@ -22,6 +22,8 @@ const MAX_RECIPIENTS = 100;
 
 interface Change {
   phase: string | undefined;
+  /** Set for the first change after a pause or a new phase, if the run waits at a gate. */
+  isAtGate?: boolean;
   getSnapshot(): { resource: WorkloadResource };
 }
 
@@ -96,13 +98,15 @@ export class WorkloadSignals {
   #scheduleSignal(uid: string, change: Change): void {
     const throttled = this.#throttled.get(uid);
     if (throttled && throttled.phase === change.phase) {
-      throttled.change = change;
+      throttled.change = { ...throttled.change, ...change };
       return;
     }
     if (this.#options.audience.isEmpty) return;
     throttled?.cancel();
     // The timer lets the caches' other listeners finish first.
-    this.#startTimer(uid, 0, { phase: change.phase, change });
+    const { phase } = change;
+    const isAtGate = phase === 'Suspended';
+    this.#startTimer(uid, 0, { phase, change: { ...change, isAtGate } });
   }
 
   #startTimer(
@@ -123,7 +127,10 @@ export class WorkloadSignals {
     this.#throttled.set(uid, { ...state, cancel });
   }
 
-  async #publish(uid: string, { getSnapshot }: Change): Promise<void> {
+  async #publish(
+    uid: string,
+    { getSnapshot, isAtGate }: Change,
+  ): Promise<void> {
     const { audience, signals } = this.#options;
     const { resource } = getSnapshot();
     const people = audience.listReaders(resource);
@@ -133,7 +140,10 @@ export class WorkloadSignals {
       uid,
       audience.findArchived(resource) ?? uid,
     ])) {
-      const message: WorkloadSignal = { uid: changed };
+      const message: WorkloadSignal = {
+        uid: changed,
+        ...(isAtGate && { isAtGate }),
+      };
       await signals.publish({
         recipients:
           people.length > MAX_RECIPIENTS

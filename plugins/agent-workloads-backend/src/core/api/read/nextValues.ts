@@ -10,7 +10,7 @@ import { getNextAttemptSpec } from '../../domain/workload/runAgain';
 import type { RunSpec } from '../../domain/workload/spec';
 import { getConnection } from '../../kube/namespaces/getConnection';
 import { findWorkloadTemplate } from '../../kube/templates';
-import type { AttemptRecord } from '../../storage/history/History';
+import type { AttemptBrief } from '../../storage/history/attemptBrief';
 import { readAttemptHistory } from '../../storage/history/readAttemptHistory';
 import type { LiveWorkload } from './LiveWorkloads';
 
@@ -26,7 +26,7 @@ const EFFECTS: Record<ParameterChange['effect'], string> = {
 /** What the controller would repeat if the next attempt started now, and what that attempt would inherit. */
 export function computeNextValues(
   live: LiveWorkload,
-  records: readonly AttemptRecord[],
+  records: readonly AttemptBrief[],
   spec?: RunSpec,
 ): RepeatedValues<RunSpec> & { lineage: Lineage } {
   const repeated = repeatLastValues(live, records, spec);
@@ -41,7 +41,7 @@ export function computeNextValues(
 /** The same without the lineage, so `records` need only go back to the last attempt that started. Newest first. */
 export function repeatLastValues(
   live: LiveWorkload,
-  records: readonly AttemptRecord[],
+  records: readonly AttemptBrief[],
   spec: RunSpec = getNextAttemptSpec(live.stored, live.requests),
 ): RepeatedValues<RunSpec> {
   const { store, stored, status } = live;
@@ -59,7 +59,7 @@ export function repeatLastValues(
 /** Why the next round would never start, so that the agent would never get the comment. */
 export function findSendBackProblem(
   live: LiveWorkload,
-  records: readonly AttemptRecord[],
+  records: readonly AttemptBrief[],
 ): string | undefined {
   const { store, stored, spec } = live;
   const template = findWorkloadTemplate(store, stored);

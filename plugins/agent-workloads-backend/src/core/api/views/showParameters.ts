@@ -8,6 +8,7 @@ import type { RunParameter } from '../../domain/run/runParameters';
 import { listShownParameters } from '../../domain/workload/attemptValues';
 import { showValue } from '../artifacts/showGateValues';
 import { isExternalRun } from '../../domain/workload/externalRun';
+import type { AttemptBrief } from '../../storage/history/attemptBrief';
 import type { AttemptRecord } from '../../storage/history/History';
 import type { ViewServices } from './services';
 import { createRunMask } from '../masking/createRunMask';
@@ -104,7 +105,7 @@ function describeHiddenValues(access?: { refusal?: string }): string {
 export async function showParameterChanges(
   context: CallContext<Pick<ViewServices, 'getSecrets'>>,
   live: LiveWorkload,
-  records: readonly AttemptRecord[],
+  records: readonly AttemptBrief[],
   maySeeValues: boolean,
 ): Promise<Pick<RunControls, 'parameterChanges' | 'sendBackProblem'>> {
   if (isExternalRun(live)) return {};
@@ -175,7 +176,7 @@ export function withMaskedSpec(
 /** Once Argo has deleted the Workflow, only the archive knows. */
 function isConnectedRun(
   { kind }: WorkloadSnapshot,
-  records: readonly AttemptRecord[],
+  records: readonly AttemptBrief[],
 ): boolean {
   return [kind, ...records.map(getArchivedKind)].some(
     each => each.usesConnection,

@@ -16,6 +16,7 @@ import {
   toReadersColumn,
 } from './readersColumn';
 import { type AttemptRecord, getArchivedParameters } from './records';
+import { toBriefColumn } from './attemptBrief';
 import { toStorable } from './storable';
 
 export const TABLE = 'attempts';
@@ -64,6 +65,8 @@ export interface AttemptRow {
   submitter: string | null;
   /** When an ended outside run without a gate finished. */
   gateless_finished_at: string | null;
+  /** See `attemptBrief.ts`. */
+  brief: string | null;
   record: string;
 }
 
@@ -142,6 +145,7 @@ export function toAttemptRow(
       : null,
     gateless_finished_at:
       (record.isGateless && record.ended && record.finishedAt) || null,
+    brief: toBriefColumn(record),
     record: JSON.stringify(record),
   };
 }

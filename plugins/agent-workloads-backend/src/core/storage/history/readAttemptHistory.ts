@@ -17,7 +17,8 @@ import { applyRunChanges } from '../../domain/workload/spec';
 import type { ClusterStore } from '../../kube/ClusterStore';
 import { listByLabel } from '../../kube/listByLabel';
 import { getConnection } from '../../kube/namespaces/getConnection';
-import { type AttemptRecord, getArchivedParameters } from './records';
+import type { AttemptBrief } from './attemptBrief';
+import { getArchivedParameters } from './records';
 
 /**
  * Collects what is known of a workload's attempts. The archive comes first, because only the backend writes to it.
@@ -30,7 +31,7 @@ export function readAttemptHistory(
     stored,
     seals,
   }: { store: ClusterStore; stored: AgentWorkload; seals: WorkloadSeals },
-  records: readonly AttemptRecord[],
+  records: readonly AttemptBrief[],
   from = 1,
 ): AttemptHistory {
   const { namespace, uid, creationTimestamp } = stored.metadata;
@@ -72,7 +73,7 @@ export function readAttemptHistory(
 }
 
 /** A rebuilt record's status has no seal, so it can neither drop an author nor shorten the search for newer runs. */
-export function toKnownAttempt(record: AttemptRecord): KnownAttempt {
+export function toKnownAttempt(record: AttemptBrief): KnownAttempt {
   const { attempt, spec, requester, status, lineage, isRebuilt } = record;
   const isRetry =
     !isRebuilt && getOriginalAttempt({ ...status, attempt }) < attempt;

@@ -108,7 +108,9 @@ export interface AttemptRecord extends AttemptKey {
 
 /** The values that an attempt started with. An old record has them only if it reached a gate, and long ones are cut. */
 export function getArchivedParameters(
-  record: AttemptRecord,
+  record: Pick<AttemptRecord, 'parameters'> & {
+    trace?: Pick<RunTrace, 'parameters'>;
+  },
 ): RunParameter[] | undefined {
   return record.parameters ?? record.trace?.parameters?.items;
 }

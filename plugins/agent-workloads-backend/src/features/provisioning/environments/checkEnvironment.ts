@@ -10,10 +10,7 @@ import { findLocalS3Service } from '../../../core/domain/pipeline/findLocalS3Ser
 import { listStepRequirements } from '../../../core/domain/pipeline/lint/listStepRequirements';
 import { usesModel } from '../../../core/domain/pipeline/usesModel';
 import { getErrorMessage } from '../../../core/domain/text';
-import type {
-  ClusterObjects,
-  KubeObject,
-} from '../../../core/kube/ClusterObjects';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
 import type { ClusterStore } from '../../../core/kube/ClusterStore';
 import { KubeApiError } from '../../../core/kube/errors';
 import { KINDS } from '../../../core/kube/kinds';
@@ -42,6 +39,7 @@ import {
   findMissingObjects,
 } from './findMissingObjects';
 import { checkPrepareJob } from './prepareJob';
+import type { ObjectReader } from './shareLists';
 import { toKubeFailure } from '../apply/kubeFailures';
 
 /** A page waits for the answer. */
@@ -55,7 +53,7 @@ const PREPARE_JOB_KINDS = ['Job', 'Pod'];
  * `pipeline`, checks only what its runs need. With `config`, also compares the Secrets that were filled from it.
  */
 export function checkEnvironment(
-  objects: ClusterObjects | undefined,
+  objects: ObjectReader | undefined,
   namespace: string,
   store: ClusterStore,
   {
@@ -149,7 +147,7 @@ export function checkEnvironment(
 /** Describes what runs of the pipeline lack. These are only warnings, because it may still be added in time. */
 export async function findMissingPrerequisites(
   pipeline: WorkflowTemplate,
-  objects: ClusterObjects | undefined,
+  objects: ObjectReader | undefined,
   namespace: string,
   store: ClusterStore,
 ): Promise<string[]> {
@@ -160,8 +158,8 @@ export async function findMissingPrerequisites(
 }
 
 async function checkWithTimeout(
-  objects: ClusterObjects | undefined,
-  check: (objects: ClusterObjects) => Promise<SetupLine[]>,
+  objects: ObjectReader | undefined,
+  check: (objects: ObjectReader) => Promise<SetupLine[]>,
 ): Promise<SetupLine[]> {
   if (!objects)
     return [
@@ -189,7 +187,7 @@ async function checkWithTimeout(
 }
 
 async function listAll(
-  objects: ClusterObjects,
+  objects: ObjectReader,
   namespace: string,
   kinds: readonly string[],
 ): Promise<Record<string, KubeObject[] | undefined>> {

@@ -20,10 +20,7 @@ import { isAllowedIn } from '../../../core/api/permissions/NamespacePermissions'
 import type { NamespaceRef } from '../../../core/api/permissions/namespaceResource';
 import { findUpdateRefusal } from '../../../core/domain/run/pinnedImages';
 import { computeStanding } from '../../../core/domain/workload/standing';
-import type {
-  ClusterObjects,
-  KubeObject,
-} from '../../../core/kube/ClusterObjects';
+import type { KubeObject } from '../../../core/kube/ClusterObjects';
 import { getClusterOrThrow } from '../../../core/kube/Clusters';
 import type { ClusterStore } from '../../../core/kube/ClusterStore';
 import { findEnvironment } from '../../../core/kube/templates';
@@ -41,6 +38,7 @@ import { describeFilesToDelete, findRepository } from './gitRepository';
 import { listEnvironmentResponsibilities } from './listEnvironmentResponsibilities';
 import { listReviewReasons } from './listReviewReasons';
 import { checkInheritedBucket } from './inheritedBucket';
+import { type ObjectReader, shareLists } from './shareLists';
 import { checkUntestedSecrets } from './untestedSecrets';
 import { tryKubeCall } from '../apply/kubeFailures';
 import type { ClusterProvisioning } from '../createProvisioning';
@@ -99,8 +97,9 @@ export async function getEnvironment(
     throw environmentNotFoundError(ref);
 
   const { namespace } = ref;
+  const reader = provisioning && shareLists(provisioning.objects);
   const checks = Promise.all([
-    checkEnvironment(provisioning?.objects, namespace, store, {
+    checkEnvironment(reader, namespace, store, {
       config: config.provisioning,
     }),
     checkOwnersAndApprovers(
@@ -112,8 +111,7 @@ export async function getEnvironment(
   ]);
   // If the provisioner account can't read the objects, the checks report why.
   const reading =
-    provisioning &&
-    (await tryKubeCall(() => readEnvironment(provisioning.objects, namespace)));
+    reader && (await tryKubeCall(() => readEnvironment(reader, namespace)));
   const objects = reading && 'value' in reading ? reading.value : undefined;
   const configMap =
     find(objects, 'ConfigMap', ENVIRONMENT_CONFIGMAP) ??
@@ -255,7 +253,7 @@ function summarizeContent(
 
 /** All objects that an environment is made of. Secrets come without their values. */
 async function readEnvironment(
-  objects: ClusterObjects,
+  objects: ObjectReader,
   namespace: string,
 ): Promise<KubeObject[]> {
   const lists = CONTENT_KINDS.map(kind => objects.list(kind, { namespace }));

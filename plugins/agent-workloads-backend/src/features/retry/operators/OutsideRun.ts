@@ -110,7 +110,7 @@ export async function inheritFromRun(
   { record, seals }: OutsideRun,
   workflow: Workflow,
 ): Promise<Required<Pick<Repair, 'authors' | 'authorLabels' | 'since'>>> {
-  const records = await history.listAttempts(seals.scope);
+  const records = await history.listAttemptBriefs(seals.scope);
   const earlier = await repairs.list({
     ...workflow.metadata,
     clusterUid: record.clusterUid,

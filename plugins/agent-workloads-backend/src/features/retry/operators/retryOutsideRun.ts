@@ -116,7 +116,7 @@ async function planOutsideRetry(
   const kind = RUN_KINDS.external;
   const read = readWorkflow(failed, { kind, connection, pauses, prefix: '' });
   // A gate that nobody recorded, or that an earlier attempt passed, counts too.
-  const records = await context.history.listAttempts(seals.scope);
+  const records = await context.history.listAttemptBriefs(seals.scope);
   if (
     read.gates.length > 0 ||
     records.some(({ status }) => status.gates?.length)

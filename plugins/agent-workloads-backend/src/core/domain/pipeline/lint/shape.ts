@@ -1,4 +1,5 @@
 import { ARGO_API_VERSION } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { LRUCache } from 'lru-cache';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { canonicalJson } from '../../digest';
@@ -167,17 +168,29 @@ const checkedPatch = z.strictObject({
     .optional(),
 });
 
+/** Every step of every environment has one of a few patches, and parsing YAML is slow. */
+const checkedPatches = new LRUCache<
+  string,
+  { patch?: z.output<typeof checkedPatch> }
+>({
+  maxSize: 1024 * 1024,
+  sizeCalculation: (_, text) => text.length,
+  memoMethod(text) {
+    try {
+      return { patch: checkedPatch.parse(parse(text, { logLevel: 'error' })) };
+    } catch {
+      return {};
+    }
+  },
+});
+
 /** Reads a `podSpecPatch` that only restricts Argo's containers, and adds init containers and `emptyDir` volumes. */
 export function readCheckedPatch(
   podSpecPatch: string | undefined,
 ): z.output<typeof checkedPatch> | undefined {
-  try {
-    return podSpecPatch
-      ? checkedPatch.parse(parse(podSpecPatch, { logLevel: 'error' }))
-      : undefined;
-  } catch {
-    return undefined;
-  }
+  return typeof podSpecPatch === 'string' && podSpecPatch
+    ? checkedPatches.memo(podSpecPatch).patch
+    : undefined;
 }
 
 const pipeline = z.looseObject({
