@@ -26,7 +26,7 @@ async function getError(call: Promise<unknown>) {
 it('gives up on a read that hangs', async () => {
   const { api } = setUp(() => new Promise(() => {}));
   const error = await getError(api.getWorkload(REF));
-  expect(error.message).toMatch(/didn’t respond within 45 seconds/);
+  expect(String(error)).toMatch(/didn’t respond within 45 seconds/);
   expect(isOutcomeUnknown(error)).toBe(false);
 });
 

@@ -412,7 +412,7 @@ describe('signals', () => {
         {
           recipients: { type: 'user', entityRef: ['user:default/grace'] },
           channel: 'agent-workloads',
-          message: { uid: 'workload-uid-1' },
+          message: { uid: 'workload-uid-1', isAtGate: true },
         },
       ],
     ]);

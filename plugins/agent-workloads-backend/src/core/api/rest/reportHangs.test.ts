@@ -75,7 +75,9 @@ it('names a database that hangs, and later tells what became of the write', asyn
 
 it('lets a request go on that is only slow', async () => {
   const { response, release } = await startHeldLaunch();
-  jest.spyOn(db.context, 'raw').mockReturnValue(Promise.resolve() as never);
+  jest
+    .spyOn(Object(db).context, 'raw')
+    .mockReturnValue(Promise.resolve() as never);
   await api.clock.advance(30_000);
   jest.restoreAllMocks();
   release();

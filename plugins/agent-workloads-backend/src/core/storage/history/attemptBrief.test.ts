@@ -18,7 +18,7 @@ it('reads what later attempts inherit without the steps of a large one', async (
       steps: [],
       unreadArtifacts: [],
       isConnected: true,
-      parameters: { items: [{ name: 'env', value: 'production' }] },
+      parameters: { items: [{ name: 'env', value: 'production' }], digest: '' },
     },
   };
   await history.upsert(small);
