@@ -18,6 +18,18 @@ const EXCEPTIONS = [
       String.raw`templates/pipeline-environment/template.yaml > storage now has the pattern ^(0|[0-9]+(\.[0-9]+)?(k|Ki|M|Mi|G|Gi|T|Ti)|[0-9]{9,}(\.[0-9]+)?)$`,
     ],
   },
+  {
+    upgradeStep: 'gates-and-stops',
+    changes: [
+      'POST /workloads > application/json',
+      'POST /schedules > application/json > launch',
+      'PATCH /schedules/{cluster}/{namespace}/{name} > application/json > launch',
+      'POST /batches > application/json > launch',
+    ].flatMap(body => [
+      `${body} > autoApproveThreshold now has a stricter maxLength`,
+      `${body} > approval > threshold now has a stricter maxLength`,
+    ]),
+  },
 ];
 
 module.exports = { EXCEPTIONS };

@@ -174,10 +174,12 @@ const checkedPatches = new LRUCache<
   { patch?: z.output<typeof checkedPatch> }
 >({
   maxSize: 1024 * 1024,
-  sizeCalculation: (_, text) => text.length,
-  memoMethod(text) {
+  sizeCalculation: (_, source) => source.length,
+  memoMethod(source) {
     try {
-      return { patch: checkedPatch.parse(parse(text, { logLevel: 'error' })) };
+      return {
+        patch: checkedPatch.parse(parse(source, { logLevel: 'error' })),
+      };
     } catch {
       return {};
     }
