@@ -61,5 +61,7 @@ it('spells out direction overrides, except in the values that a page sends back'
     actions: [{ title: shown, parameters: { file: text } }],
   });
   const { api } = setUp(async () => Response.json(body(text)));
-  expect(await api.getWorkload(REF)).toEqual(body('<U+202E>gnp.exe'));
+  const run = { ...REF, name: 'policy' };
+  expect(await api.getWorkload(run)).toEqual(body('<U+202E>gnp.exe'));
+  expect(await api.getPolicy(REF)).toEqual(body(text));
 });

@@ -3,7 +3,8 @@ import { showDirectionControls } from '@agent-workloads/backstage-plugin-agent-w
 type FetchApi = { fetch: typeof fetch };
 
 /** Files and policies are shown and saved exactly. */
-const EXACT_RESPONSE = /\/nodes\/[^/]+\/(artifacts\/|log)|\/policy(\?|$)/;
+const EXACT_RESPONSE =
+  /\/attempts\/\d+\/nodes\/[^/]+\/(artifacts\/|log)|\/pipelines(\/[^/]+){3}\/policy(\/confirmations|\?|$)/;
 /** Pages send these values back, and mark their invisible characters where they show them. */
 const EXACT_FIELDS = ['value', 'default', 'enum', 'options'];
 const EXACT_MAPS = ['parameters', 'answers', 'edited', 'values'];
