@@ -110,6 +110,7 @@ export function openForms(options: {
         new Map(refs.map(ref => [ref, new Set(['user:default/adam'])])),
     },
     trials: { get: async () => undefined },
+    history: { listRunScopes: async () => [] },
     catalog: {
       getEntitiesByRefs: async ({ entityRefs }: { entityRefs: string[] }) => ({
         items: entityRefs.map(ref =>
