@@ -1,7 +1,7 @@
 'use strict';
 /**
- * Loaded into a backend with `--require`. Answers each message of the parent process with the plugin's SQL statements and
- * the calls to Kubernetes since the last one.
+ * Loaded into a backend with `--require`. Answers each message of the parent process with the plugin's SQL statements, the
+ * calls to Kubernetes and the CPU time since the last one.
  */
 const { subscribe } = require('node:diagnostics_channel');
 const { createRequire } = require('node:module');
@@ -12,6 +12,7 @@ const DATABASE = 'backstage_plugin_agent-workloads';
 const { Client } = createRequire(join(process.cwd(), 'package.json'))('pg');
 
 let calls = { sql: [], kubernetes: [] };
+let cpuBefore = process.cpuUsage();
 
 const { query } = Client.prototype;
 Client.prototype.query = function countQuery(config, ...rest) {
@@ -28,6 +29,8 @@ subscribe('http.client.request.start', countRequest);
 
 // Worker threads load this file too, and get no messages.
 process.on('message', () => {
-  process.send(calls);
+  const { user, system } = process.cpuUsage(cpuBefore);
+  process.send({ ...calls, cpu: (user + system) / 1000 });
+  cpuBefore = process.cpuUsage();
   calls = { sql: [], kubernetes: [] };
 });

@@ -3,23 +3,20 @@
  * the cluster of `npm start`. `BENCH_CHECKOUT` names an installed checkout to compare with.
  */
 import { randomUUID } from 'node:crypto';
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { AgentWorkloadStatus } from '@agent-workloads/backstage-plugin-agent-workloads-common';
-import { EMBEDDED, portsFrom } from '@agent-workloads/dev-cluster/src/config';
+import { portsFrom } from '@agent-workloads/dev-cluster/src/config';
 import { startDevCluster } from '@agent-workloads/dev-cluster/src/startDevCluster';
-import {
-  KINDS,
-  type ObjectStore,
-} from '@agent-workloads/dev-cluster/src/store';
+import type { ObjectStore } from '@agent-workloads/dev-cluster/src/store';
 import { freeBase } from '@agent-workloads/dev-cluster/test/ports';
-import { parse } from 'yaml';
 import { until } from '../cluster/tests/support/until';
 import { Person, refOf } from '../Person';
 import { checkLimit } from './checkLimit';
+import { createExamples } from './createExamples';
 import {
   startCountedBackend,
   type Calls,
@@ -129,23 +126,6 @@ async function playRuns(
     kubernetes: countEach('kubernetes'),
     futileWrites: (statusWrites.length - seen.changes) / COUNT,
   };
-}
-
-/** The pipelines and the policy that `npm start` creates. */
-async function createExamples(store: ObjectStore): Promise<void> {
-  const { namespace } = EMBEDDED;
-  const read = (file: string) => readFile(join(ROOT, 'examples', file), 'utf8');
-  for (const example of ['approvals', 'refund-agent']) {
-    const pipeline = parse(await read(`${example}/pipeline.yaml`));
-    pipeline.metadata.namespace = namespace;
-    await store.create(KINDS.WorkflowTemplate, pipeline);
-  }
-  await store.create(KINDS.ConfigMap, {
-    apiVersion: 'v1',
-    kind: 'ConfigMap',
-    metadata: { namespace, name: 'agent-workloads-policies' },
-    data: { 'approvals.rego': await read('policies/amount-limit.rego') },
-  });
 }
 
 async function measure(title: string, checkout: string): Promise<Costs> {

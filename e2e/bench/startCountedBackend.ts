@@ -11,8 +11,8 @@ export type Calls = Record<'sql' | 'kubernetes', string[]>;
 
 export interface CountedBackend {
   url: string;
-  /** The calls since the last time. */
-  takeCalls(): Promise<Calls>;
+  /** The calls and the milliseconds of CPU time since the last time. */
+  takeCalls(): Promise<Calls & { cpu: number }>;
   stop(): Promise<void>;
 }
 
