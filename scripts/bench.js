@@ -9,9 +9,10 @@ const { spawnSync } = require('node:child_process');
 const { resolve } = require('node:path');
 const { inRoot, readSettings, root } = require('./lib/settings');
 const { isRunning } = require('./lib/testCluster');
-const { install } = require('./lib/toolchain');
+const { install, prepare } = require('./lib/toolchain');
 
 const ALL = [
+  'all',
   'list',
   'start',
   'waiting',
@@ -20,8 +21,6 @@ const ALL = [
   'connected',
   'allRuns',
   'namespaces',
-  'schedules',
-  'steps',
   'refund',
   'insights',
   'history',
@@ -34,8 +33,6 @@ const ALL = [
 const ON_CLUSTER = ['cluster'];
 /** It needs `CHROME_PATH`, the path of a Chromium. */
 const IN_BROWSER = ['log'];
-/** It needs `PORTAL_URL` and `KUBECONFIG` of a running `npm start`. */
-const ON_PORTAL = ['openPages'];
 
 async function benchPath(name, what, [given, ...rest]) {
   if (!given || rest.length > 0)
@@ -62,7 +59,7 @@ async function main() {
     await benchPath('pages', 'FOLDER', names.slice(1));
     return;
   }
-  const known = [...ALL, ...ON_CLUSTER, ...IN_BROWSER, ...ON_PORTAL];
+  const known = [...ALL, ...ON_CLUSTER, ...IN_BROWSER];
   const unknown = names.filter(name => !known.includes(name));
   if (names[0] === 'rules' && unknown.length > 0) {
     await benchPath('rules', 'FILE', names.slice(1));
@@ -74,7 +71,9 @@ async function main() {
         ', ',
       )}, or pages FOLDER`,
     );
-  const { node, env } = await install(
+  // Only `all` needs the pages and the steps.
+  const setUp = names.length === 0 || names.includes('all') ? prepare : install;
+  const { node, env } = await setUp(
     readSettings(),
     new AbortController().signal,
   );
@@ -82,7 +81,6 @@ async function main() {
     ...ALL,
     ...(isRunning() ? ON_CLUSTER : []),
     ...(process.env.CHROME_PATH ? IN_BROWSER : []),
-    ...(process.env.PORTAL_URL ? ON_PORTAL : []),
   ];
   for (const name of names.length > 0 ? names : possible) {
     console.log(`\n${name}`);

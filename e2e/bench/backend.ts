@@ -7,6 +7,7 @@ export {
   aWorkload,
   FakeClock,
   InMemoryClusterStore,
+  NODE_IDS,
 } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/testUtils';
 export {
   agentWorkloadConditions,
@@ -56,10 +57,4 @@ export type {
   ArgoWorkflowSpec,
   Workflow,
 } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/argo/types';
-export { aTarball } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/storage/runFiles/__testUtils__/aTarball';
-export { ArtifactReadCache } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/api/artifacts/ArtifactReadCache';
-export {
-  generatePrivateKey,
-  Signer,
-} from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/features/attestation/Signer';
 export { getRunScope } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/core/domain/run/scope';

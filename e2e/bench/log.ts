@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { type Browser, chromium } from '@playwright/test';
 import { checkLimit } from './checkLimit';
 import { servePage } from './serve';
-import { startLargeRun } from './startLargeRun';
+import { serveStoredLog } from './serveStoredLog';
 
 /* Measures how smoothly people scroll through a log of 100,000 lines in a real browser, and what opening one of 200 MB transfers. */
 const LINES = 100_000;
@@ -91,12 +91,9 @@ async function open(
   const log = file
     ? Buffer.alloc(bytes, readFileSync(file))
     : aServiceLog(bytes);
-  const run = await startLargeRun(
-    { shape: 'loop', isConnected: false },
-    { log },
-  );
+  const run = await serveStoredLog(log);
   try {
-    const source = run.url + run.routes.waiting.log;
+    const source = run.logUrl;
     const page = await browser.newPage();
     const session = await page.context().newCDPSession(page);
     const sizes = new Map<string, number>();

@@ -8,7 +8,7 @@ import {
   type ObjectStore,
 } from '@agent-workloads/dev-cluster/src/store';
 import { aJobRun, getNow, LAST_STAGE } from '../aJobRun';
-import { aLargeSpec, buildLargeRun } from '../aLargeRun';
+import { aLongRun } from './aLongRun';
 
 type Ref = { namespace: string; name: string };
 
@@ -168,29 +168,11 @@ export function addLongRun(
   ref: Ref,
   steps: number,
 ): Promise<unknown> {
-  const { nodes } = buildLargeRun('tasks', steps, { ...ref, folder: '' });
-  const start = Date.now() - steps * 2_000;
-  const toTime = (seconds: number) =>
-    new Date(start + seconds * 1000).toISOString().replace(/\.\d+/, '');
-  const whole = { startedAt: toTime(0), finishedAt: toTime(steps * 2) };
-  const ended = Object.values(nodes).map((node, index) => ({
-    ...node,
-    phase: 'Succeeded',
-    type: node.type === 'Suspend' ? 'Pod' : node.type,
-    ...(node.type === 'Pod'
-      ? { startedAt: toTime(index), finishedAt: toTime(index + 20) }
-      : whole),
-  }));
   const labels = { 'workflows.argoproj.io/completed': 'true' };
   const metadata = { ...ref, labels };
   return create(store, 'Workflow', {
     metadata,
-    spec: aLargeSpec('tasks', steps),
-    status: {
-      ...whole,
-      phase: 'Succeeded',
-      nodes: Object.fromEntries(ended.map(node => [node.id, node])),
-    },
+    ...aLongRun(ref.name, steps),
   });
 }
 

@@ -114,6 +114,7 @@ export async function listReads(bench: Bench): Promise<Record<string, Call>> {
         workloads: items.map(
           ({ cluster, namespace, name }) => `${cluster}/${namespace}/${name}`,
         ),
+        summary: true,
       },
     },
     listDecidedGates: {},

@@ -3,6 +3,7 @@
  *
  * @packageDocumentation
  */
+export * from './actionTotals';
 export * from './amounts';
 export * from './constants';
 export * from './cron';

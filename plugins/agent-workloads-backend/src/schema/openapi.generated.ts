@@ -1603,6 +1603,16 @@ export const spec = {
               "maxLength": 10000,
               "pattern": "^[^/,]+/[^/,]+/[^/,]+(,[^/,]+/[^/,]+/[^/,]+){0,24}$"
             }
+          },
+          {
+            "name": "summary",
+            "in": "query",
+            "allowReserved": true,
+            "description": "If true, a gate that would run more than three actions has `totals` instead of its `actions`, and `newerRuns` has no names or values.",
+            "schema": {
+              "type": "boolean",
+              "default": false
+            }
           }
         ],
         "responses": {
@@ -11194,6 +11204,56 @@ export const spec = {
           }
         }
       },
+      "ActionTotals": {
+        "type": "object",
+        "description": "What an approval of a gate would run. Only in a summary of `listGatePreviews`, whose `actions` are then empty.",
+        "required": [
+          "actions",
+          "destructive",
+          "failedChecks",
+          "sums",
+          "unreadable"
+        ],
+        "properties": {
+          "actions": {
+            "type": "integer",
+            "description": "The number of actions that would run."
+          },
+          "destructive": {
+            "type": "integer",
+            "description": "How many of them are destructive."
+          },
+          "failedChecks": {
+            "type": "integer",
+            "description": "How many of them have evidence of a failed check."
+          },
+          "sums": {
+            "type": "array",
+            "description": "The sum of their `amount` parameters for each currency. Empty if one can't be read.",
+            "items": {
+              "type": "object",
+              "required": [
+                "value",
+                "currency"
+              ],
+              "properties": {
+                "value": {
+                  "type": "string",
+                  "description": "The amount of money as a decimal string, such as `20.00`."
+                },
+                "currency": {
+                  "type": "string",
+                  "description": "The currency code of the amount, such as `EUR`."
+                }
+              }
+            }
+          },
+          "unreadable": {
+            "type": "integer",
+            "description": "How many of their amounts can't be read."
+          }
+        }
+      },
       "GateDossier": {
         "type": "object",
         "description": "The complete view of a gate: the proposal, the policy's verdict on each action, and what an approval would run.",
@@ -11259,6 +11319,9 @@ export const spec = {
           "mayContinue": {
             "type": "boolean",
             "description": "True if approved actions that the backend runs itself, such as software templates, are paused, for example after a restart or a failure, and the caller may resume them with `continueActions`."
+          },
+          "totals": {
+            "$ref": "#/components/schemas/ActionTotals"
           },
           "actions": {
             "type": "array",

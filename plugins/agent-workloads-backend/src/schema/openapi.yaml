@@ -454,6 +454,7 @@ paths:
       description: Returns what a list needs to show the waiting gates of several workloads, with the same permissions as `getGate`. A workload that can't be read within five seconds has a `problem`, and doesn't affect the others.
       parameters:
         - { name: workloads, in: query, required: true, allowReserved: true, description: 'Up to 25 workloads as `cluster/namespace/name`, separated by commas.', schema: { type: string, maxLength: 10000, pattern: '^[^/,]+/[^/,]+/[^/,]+(,[^/,]+/[^/,]+/[^/,]+){0,24}$' } }
+        - { name: summary, in: query, allowReserved: true, description: "If true, a gate that would run more than three actions has `totals` instead of its `actions`, and `newerRuns` has no names or values.", schema: { type: boolean, default: false } }
       responses:
         '200':
           description: The waiting gates of each requested workload.
@@ -3014,6 +3015,24 @@ components:
             strategy: { type: string, enum: [OnWorkflowCompletion, OnWorkflowDeletion], description: Whether Argo deletes them when the run ends or with its Workflow. }
             ttlSeconds: { type: integer, description: The shortest time after the run's end at which Argo deletes the Workflow. Absent if it has no TTL. }
         problem: { type: string, description: "Which of the gate's inputs, outputs or files can't be shown, and why." }
+    ActionTotals:
+      type: object
+      description: What an approval of a gate would run. Only in a summary of `listGatePreviews`, whose `actions` are then empty.
+      required: [actions, destructive, failedChecks, sums, unreadable]
+      properties:
+        actions: { type: integer, description: The number of actions that would run. }
+        destructive: { type: integer, description: How many of them are destructive. }
+        failedChecks: { type: integer, description: How many of them have evidence of a failed check. }
+        sums:
+          type: array
+          description: "The sum of their `amount` parameters for each currency. Empty if one can't be read."
+          items: &money
+            type: object
+            required: [value, currency]
+            properties:
+              value: { type: string, description: 'The amount of money as a decimal string, such as `20.00`.' }
+              currency: { type: string, description: 'The currency code of the amount, such as `EUR`.' }
+        unreadable: { type: integer, description: "How many of their amounts can't be read." }
     GateDossier:
       type: object
       description: "The complete view of a gate: the proposal, the policy's verdict on each action, and what an approval would run."
@@ -3030,6 +3049,7 @@ components:
         context: { $ref: '#/components/schemas/GateContext' }
         previousAttempts: { type: array, items: { $ref: '#/components/schemas/PreviousAttempt' }, description: 'How the attempts before this one ended, newest first: the previous one and, since the last that completed, up to five rejections and the latest one of each other result. Only at a waiting gate.' }
         mayContinue: { type: boolean, description: 'True if approved actions that the backend runs itself, such as software templates, are paused, for example after a restart or a failure, and the caller may resume them with `continueActions`.' }
+        totals: { $ref: '#/components/schemas/ActionTotals' }
         actions:
           type: array
           description: Each proposed action with its verdict and history, in the proposal's order.
@@ -3629,12 +3649,7 @@ components:
         amountPerDay:
           type: array
           description: "The maximum amount of money that may be auto-approved in one day, for each currency. It limits the sum of the actions' `amount` parameters, such as the value of refunds, or of the costs that the policy assigns instead. If any currency is listed, amounts in other currencies aren't auto-approved."
-          items: &money
-            type: object
-            required: [value, currency]
-            properties:
-              value: { type: string, description: 'The amount of money as a decimal string, such as `20.00`.' }
-              currency: { type: string, description: 'The currency code of the amount, such as `EUR`.' }
+          items: *money
         actionsPerDay: { type: integer, description: The maximum number of actions that may be auto-approved in one day. }
     PipelineRules:
       type: object

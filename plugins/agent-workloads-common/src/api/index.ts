@@ -171,6 +171,8 @@ export type GateView = Schemas['Gate'];
  * @public
  */
 export type GateDossier = Schemas['GateDossier'];
+/** @public */
+export type ActionTotals = Schemas['ActionTotals'];
 /** The waiting gates of a workload, for a list. @public */
 export type GatePreview = Schemas['GatePreview'];
 /**

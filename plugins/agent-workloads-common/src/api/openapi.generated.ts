@@ -3810,6 +3810,24 @@ export interface components {
             /** @description Which of the gate's inputs, outputs or files can't be shown, and why. */
             problem?: string;
         };
+        /** @description What an approval of a gate would run. Only in a summary of `listGatePreviews`, whose `actions` are then empty. */
+        ActionTotals: {
+            /** @description The number of actions that would run. */
+            actions: number;
+            /** @description How many of them are destructive. */
+            destructive: number;
+            /** @description How many of them have evidence of a failed check. */
+            failedChecks: number;
+            /** @description The sum of their `amount` parameters for each currency. Empty if one can't be read. */
+            sums: {
+                /** @description The amount of money as a decimal string, such as `20.00`. */
+                value: string;
+                /** @description The currency code of the amount, such as `EUR`. */
+                currency: string;
+            }[];
+            /** @description How many of their amounts can't be read. */
+            unreadable: number;
+        };
         /** @description The complete view of a gate: the proposal, the policy's verdict on each action, and what an approval would run. */
         GateDossier: {
             gate: components["schemas"]["Gate"];
@@ -3835,6 +3853,7 @@ export interface components {
             previousAttempts?: components["schemas"]["PreviousAttempt"][];
             /** @description True if approved actions that the backend runs itself, such as software templates, are paused, for example after a restart or a failure, and the caller may resume them with `continueActions`. */
             mayContinue?: boolean;
+            totals?: components["schemas"]["ActionTotals"];
             /** @description Each proposed action with its verdict and history, in the proposal's order. */
             actions: {
                 proposed: components["schemas"]["ProposedAction"];
@@ -6852,6 +6871,8 @@ export interface operations {
             query: {
                 /** @description Up to 25 workloads as `cluster/namespace/name`, separated by commas. */
                 workloads: string;
+                /** @description If true, a gate that would run more than three actions has `totals` instead of its `actions`, and `newerRuns` has no names or values. */
+                summary?: boolean;
             };
             header?: never;
             path?: never;

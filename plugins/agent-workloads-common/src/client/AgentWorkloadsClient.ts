@@ -566,12 +566,12 @@ export class AgentWorkloadsClient {
   /** Returns the waiting gates of up to 25 workloads, in the same order. */
   async listGatePreviews(
     refs: readonly WorkloadRef[],
-    options?: RequestOptions,
+    options?: RequestOptions & { summary?: boolean },
   ): Promise<GatePreview[]> {
     const workloads = refs
       .map(({ cluster, namespace, name }) => `${cluster}/${namespace}/${name}`)
       .join(',');
-    const query = { workloads };
+    const query = { workloads, summary: options?.summary };
     return (await this.#json('get', '/gates/previews', { query }, options))
       .items;
   }

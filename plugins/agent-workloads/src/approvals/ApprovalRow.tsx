@@ -1,6 +1,7 @@
 import { EntityDisplayName } from '@backstage/plugin-catalog-react';
 import Checkbox from '@material-ui/core/Checkbox';
 import { makeStyles } from '@material-ui/core/styles';
+import { getActionTotals } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { RowFacts } from '../list/RowFacts';
 import { Muted } from '../shared/components/Muted';
 import { TimeLeft } from '../shared/components/Times';
@@ -10,7 +11,6 @@ import { ApprovableDetails } from './ApprovableDetails';
 import { formatTotal } from './formatTotal';
 import { useLinks } from '../shared/hooks/useLinks';
 import { type ChosenGate, getReasonToOpenGate } from './approvable';
-import { listFailedChecks } from '../gate/evidence/boundEvidence';
 import { formatGateLabel } from '../gate/gates';
 import { OutsideLauncher } from '../list/formatLauncher';
 import { GateChip } from '../list/GateChip';
@@ -64,7 +64,8 @@ export const ApprovalRow = (props: {
   const isApprovable = Boolean(onChoose && me && !reason);
   const isSelectable =
     isApprovable || (isConnected && dossier?.gate.viewer.mayDecide);
-  const destructive = actions?.filter(one => one.destructive).length ?? 0;
+  const totals = dossier && getActionTotals(dossier);
+  const destructive = totals?.destructive ?? 0;
   const warning =
     onChoose &&
     reason &&
@@ -73,7 +74,7 @@ export const ApprovalRow = (props: {
       ? t('approvals.unread', { problem })
       : t(`approvals.needsPage.${reason}`));
   const isPlain = isConnected || (dossier && !dossier.gate.proposalDigest);
-  const count = isPlain ? undefined : (actions?.length ?? waiting.actions);
+  const count = isPlain ? undefined : (totals?.actions ?? waiting.actions);
   // A change is always one action, so only its summary says how large it is.
   const size =
     workload.target && dossier?.summary ? (
@@ -104,8 +105,8 @@ export const ApprovalRow = (props: {
     gateLabel,
     props.id,
     size,
-    actions && formatTotal(t, actions),
-    listFailedChecks(actions ?? []).length > 0 && (
+    totals && formatTotal(t, totals),
+    Boolean(totals?.failedChecks) && (
       <span className={classes.danger}>{t('gate.checkFailed')}</span>
     ),
     dossier?.gate.nobodyLeft && (

@@ -1,6 +1,7 @@
 import { useRef, useState } from 'react';
 import Button from '@material-ui/core/Button';
 import { makeStyles } from '@material-ui/core/styles';
+import { addAmounts } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Notice } from '../shared/components/Notice';
 import { formatTotal } from './formatTotal';
 import { type BulkDecisionResult, useDecideAll } from './useDecideAll';
@@ -85,7 +86,7 @@ export const BulkDecision = (props: {
   };
   const total = formatTotal(
     t,
-    gates.flatMap(({ actions }) => actions),
+    addAmounts(gates.flatMap(({ actions }) => actions)),
   );
   return (
     <>

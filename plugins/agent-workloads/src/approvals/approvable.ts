@@ -2,6 +2,7 @@ import {
   addAmounts,
   type GateDossier,
   type GateView,
+  MAX_LISTED_ACTIONS,
   type ProposedAction,
   type WorkloadSummary,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
@@ -11,8 +12,7 @@ import { stringifyValue } from '../gate/proposal/parameters';
 import { findLastApproval } from '../gate/decision/selection';
 import type { RowValues } from '../list/rowValues';
 
-/** More actions, or longer ones, would hide the other gates of a list. */
-const MAX_ACTIONS = 3;
+/** Longer actions would hide the other gates of a list. */
 const MAX_CHARACTERS = 300;
 
 /** A gate that the user has selected, to decide without its page. */
@@ -38,13 +38,14 @@ function fitsRow(actions: readonly ProposedAction[]): boolean {
     ]),
   ]);
   return (
-    actions.length <= MAX_ACTIONS && texts.join('').length <= MAX_CHARACTERS
+    actions.length <= MAX_LISTED_ACTIONS &&
+    texts.join('').length <= MAX_CHARACTERS
   );
 }
 
 /** Why the user must open the gate's page to approve. Undefined if a list is enough. */
 export function getReasonToOpenGate(
-  { gate, questions, actions }: GateDossier,
+  { gate, questions, actions, totals }: GateDossier,
   /** Undefined if they could not be loaded. */
   files: readonly Artifact[] | undefined,
 ):
@@ -84,7 +85,10 @@ export function getReasonToOpenGate(
     ({ code }) => code === 'earlier-unknown',
   );
   if (isUnknown || !actions.every(isNew)) return 'perhapsDone';
-  if (actions.some(({ proposed }) => proposed.destructive))
+  if (
+    totals?.destructive ||
+    actions.some(({ proposed }) => proposed.destructive)
+  )
     return 'destructive';
   const running = actions.flatMap(({ runs }) => runs ?? []);
   if (running.some(({ use }) => use !== undefined)) return 'permissions';

@@ -56,7 +56,7 @@ export function useInbox(
       if (missing.length > 0) {
         // Without details, the rows still lead to their gates.
         const items = await api
-          .listGatePreviews(missing, options)
+          .listGatePreviews(missing, { ...options, summary: true })
           .catch(error =>
             missing.map(() => ({
               dossiers: [],

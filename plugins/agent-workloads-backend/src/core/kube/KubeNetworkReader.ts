@@ -70,12 +70,16 @@ export class KubeNetworkReader {
     this.#list<NetworkPolicy>(NETWORK_POLICIES, namespace),
   );
 
+  readonly #readSlice = shareReads(name =>
+    this.#api.read<EndpointSlice>(ENDPOINT_SLICES, {
+      namespace: 'default',
+      name,
+    }),
+  );
+
   /** Where the Service `kubernetes` leads, which is what network policies see. */
   async readApiServerEndpoints(): Promise<ApiServerEndpoints> {
-    const slice = await this.#api.read<EndpointSlice>(ENDPOINT_SLICES, {
-      namespace: 'default',
-      name: 'kubernetes',
-    });
+    const slice = await this.#readSlice('kubernetes');
     return {
       addresses: (slice?.endpoints ?? [])
         .flatMap(each => each.addresses)

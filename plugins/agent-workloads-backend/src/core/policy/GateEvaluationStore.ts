@@ -10,6 +10,7 @@ import {
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import DataLoader from 'dataloader';
 import type { Knex } from 'knex';
+import { MAX_LATER_GATES, OpenedGateReader } from './OpenedGateReader';
 import { computeDigest } from '../domain/digest';
 import type { IsolatedSteps } from '../domain/pipeline/network/isolation';
 import { isUserOrGroup } from '../domain/pipeline/connected/launchers';
@@ -138,7 +139,6 @@ export const NO_VERDICT_CODE = 'no-verdict';
 /** Limits the evaluations per page, so that large proposals do not exhaust memory. */
 const PAGE_SIZE = 200;
 
-const MAX_LATER_GATES = 1000;
 const PASSING_OUTCOMES: string[] = ['Approved', 'Answered', 'Bypassed'];
 
 export const NEWEST_FIRST = ['at', 'workflow_uid', 'node_id'].map(column => ({
@@ -181,9 +181,11 @@ export class GateEvaluationStore {
     (gates: readonly GateKey[]) => this.#readRecords(gates),
     { cache: false, maxBatchSize: PAGE_SIZE, batchScheduleFn: setImmediate },
   );
+  readonly #opened: OpenedGateReader;
 
   constructor(db: Knex) {
     this.#db = db;
+    this.#opened = new OpenedGateReader(db);
   }
 
   /** Records that a gate of this pipeline is being evaluated. The row is replaced when the gate ends. */
@@ -272,30 +274,17 @@ export class GateEvaluationStore {
       exceptWorkloadUid,
     }: { since: string; isOpen: boolean; exceptWorkloadUid?: string },
   ): Promise<{ gates: GateOutline[]; isCut: boolean }> {
-    const query = this.#db<GateEvaluationRow>('gate_cases')
-      .where({
-        cluster_uid: isOpen ? toOpenGateClusterKey(clusterUid) : clusterUid,
+    const rows = await this.#opened.read(
+      {
+        clusterKey: isOpen ? toOpenGateClusterKey(clusterUid) : clusterUid,
         namespace,
         pipeline,
-      })
-      .whereIn('outcome', isOpen ? ['Open'] : PASSING_OUTCOMES)
-      .where('at', '>=', since)
-      .where('opened_at', '>=', since)
-      .orderBy('at', 'desc')
-      .limit(MAX_LATER_GATES + 1)
-      .select('workflow_uid', 'node_id', 'traits');
-    // No column has the workload. A mention of it only selects the records to read, because values are in there too.
-    if (exceptWorkloadUid)
-      query.select(
-        this.#db.raw('case when record like ? then record end as record', [
-          `%${exceptWorkloadUid}%`,
-        ]),
-      );
-    const rows: Array<
-      Pick<GateEvaluationRow, 'workflow_uid' | 'node_id' | 'traits'> & {
-        record?: string | null;
-      }
-    > = await query;
+        outcomes: isOpen ? ['Open'] : PASSING_OUTCOMES,
+        // No column has the workload. A mention of it only selects the records to read, because values are in there too.
+        mention: exceptWorkloadUid,
+      },
+      since,
+    );
     const others = rows
       .slice(0, MAX_LATER_GATES)
       .filter(

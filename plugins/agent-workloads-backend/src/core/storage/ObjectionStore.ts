@@ -1,5 +1,6 @@
 import type { WorkloadGate } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import type { Knex } from 'knex';
+import { type BatchedSelect, batchSelects } from './batchSelects';
 import { computeDigest } from '../domain/digest';
 import {
   OBJECTION_DAYS,
@@ -38,9 +39,11 @@ const RETENTION_DAYS = 2 * OBJECTION_DAYS;
 /** People's objections to actions, in the plugin's database. */
 export class ObjectionStore {
   readonly #db: Knex;
+  readonly #select: BatchedSelect<Pick<Row, 'action' | 'at' | 'record'>>;
 
   constructor(db: Knex) {
     this.#db = db;
+    this.#select = batchSelects(db);
   }
 
   /** Idempotent: recording an objection again does not undo its clearing. */
@@ -88,10 +91,10 @@ export class ObjectionStore {
       )
       .where(open =>
         open.whereNull('cleared_at').orWhere('cleared_at', '>', openedAt),
-      )
-      .orderBy('at');
+      );
     if (until !== undefined) query.where('at', '<=', until);
-    const rows = await query.select('action', 'record');
+    const rows = await this.#select(query.select('action', 'at', 'record'));
+    rows.sort((a, b) => a.at.localeCompare(b.at));
     const byContent = Map.groupBy(rows, row => withoutKind(row.action));
     return new Map(
       keys.flatMap(key => {

@@ -1,4 +1,5 @@
 import type { Knex } from 'knex';
+import { type BatchedSelect, batchSelects } from './batchSelects';
 import { computeDigest } from '../domain/digest';
 import {
   isRunByBackend,
@@ -92,9 +93,11 @@ const MAX_DUE_WEBHOOKS = 200;
 /** Stores approval requests in the plugin's database. */
 export class RequestStore {
   readonly #db: Knex;
+  readonly #selectContent: BatchedSelect<Pick<Row, 'workload_uid' | 'content'>>;
 
   constructor(db: Knex) {
     this.#db = db;
+    this.#selectContent = batchSelects(db);
   }
 
   /** Keeps an existing request with this id. False if the caller already has `maxOpen` other open requests. */
@@ -246,9 +249,9 @@ export class RequestStore {
   }: Exclude<RequestKey, { text: string }>): Promise<
     RequestContent | undefined
   > {
-    const row = await this.#rows()
-      .where({ id })
-      .first('workload_uid', 'content');
+    const [row] = await this.#selectContent(
+      this.#rows().where({ id }).select('workload_uid', 'content'),
+    );
     if (!row || (row.workload_uid ?? workloadUid) !== workloadUid)
       return undefined;
     const content: RequestContent = JSON.parse(row.content);

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { GateDossier } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { mockCredentials } from '@backstage/backend-test-utils';
 import request from 'supertest';
 import { parse } from 'yaml';
@@ -95,6 +96,39 @@ const UNCOUNTED = {
   ]),
 };
 const AUTO_APPROVED = { state: 'Approved', by: ['policy'] };
+
+it('adds up the actions of a large request for the inbox', async () => {
+  const refund = (index: number) => ({
+    id: `refund-${index}`,
+    title: 'Refund',
+    destructive: index === 0,
+    parameters: { amount: 10.25, currency: 'EUR' },
+  });
+  const large = await ask({ actions: [0, 1, 2, 3].map(refund) });
+  const small = await ask({ actions: [1, 2, 3].map(refund) });
+  const workloads = [large, small].map(({ id }) => `embedded/demo/${id}`);
+  const read = async (summary: boolean) => {
+    const { body } = await call('get', '/gates/previews').query({
+      workloads: workloads.join(),
+      summary,
+    });
+    return body.items.map(
+      ({ dossiers: [{ actions, totals }] }: { dossiers: [GateDossier] }) => [
+        actions.length,
+        totals,
+      ],
+    );
+  };
+  const sums = [{ value: '41', currency: 'EUR' }];
+  expect(await read(true)).toEqual([
+    [0, { actions: 4, destructive: 1, failedChecks: 0, sums, unreadable: 0 }],
+    [3, undefined],
+  ]);
+  expect(await read(false)).toEqual([
+    [4, undefined],
+    [3, undefined],
+  ]);
+});
 
 describe('without a policy for its pipeline', () => {
   it.each([

@@ -17,6 +17,8 @@ interface Options {
   /** True if the backend watches no other namespace. */
   onlyConnected?: boolean;
   contextNamespace?: string;
+  /** For a backend, whose caches have the environments. */
+  skipEnvironments?: boolean;
 }
 
 export interface ClusterCheck {
@@ -61,7 +63,8 @@ export async function checkCluster(options: Options): Promise<ClusterCheck> {
   for (const check of [checkCrds, checkRbac, checkAdmission])
     if (problems.every(({ isOptional }) => isOptional))
       problems.push(...(await check(context)));
-  if (onlyConnected) return { user, namespaces, problems, notes: [] };
+  if (options.skipEnvironments)
+    return { user, namespaces, problems, notes: [] };
   const { environment, notes } = await findEnvironments(context);
   return { user, namespaces, environment, problems, notes };
 }

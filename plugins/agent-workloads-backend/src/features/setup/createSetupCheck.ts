@@ -238,6 +238,7 @@ async function checkConnection(
     const { problems, user = 'The backend' } = await checkCluster({
       apiFetch,
       kubectl: 'kubectl',
+      skipEnvironments: true,
       namespaces: watchesAll ? [] : namespaces.slice(0, MAX_ENVIRONMENTS),
       connected: [...connections.keys()].filter(name => {
         const { isListed, pattern, isTerminating } = store.resolve(name);

@@ -4,6 +4,7 @@ import Link from '@material-ui/core/Link';
 import { ButtonRow } from '../../shared/components/ButtonRow';
 import { LazyDetails } from '../../shared/components/LazyDetails';
 import { StatusLabel } from '../../shared/components/StatusLabel';
+import { useDeferredItems } from '../../shared/hooks/useDeferredItems';
 import { useIsNarrow } from '../../shared/hooks/useIsNarrow';
 import { useText } from '../../shared/hooks/useText';
 import { Counts, FileDiff, type ListedFile, Path } from './FileDiff';
@@ -11,6 +12,7 @@ import { findFlags, FLAGS, type MarkedPaths } from './findFlags';
 import { parseDiff } from './parseDiff';
 import { useViewedFiles } from './useViewedFiles';
 
+const FIRST_FILES = 10;
 const ROOT = {
   display: 'grid',
   gridTemplateColumns: 'minmax(0, 1fr)',
@@ -42,6 +44,7 @@ export const DiffView = memo(
         })),
       [text, marked, id],
     );
+    const shown = useDeferredItems(files, FIRST_FILES);
     const onOpen = useCallback((file: ListedFile, isOpen: boolean) => {
       setOpen(before => ({ ...before, [file.index]: isOpen }));
       // Collapsing a long file from its sticky header would otherwise skip the files after it.
@@ -152,7 +155,7 @@ export const DiffView = memo(
             )
           );
         })}
-        {files.map(file => (
+        {shown.map(file => (
           <FileDiff
             key={file.id}
             file={file}

@@ -8,7 +8,10 @@ import type { Draft } from '../decision/selection';
 import type { RequestedChanges } from '../decision/sendBack';
 import { ActionCheckbox, CHECKBOX_WIDTH } from './ActionCheckbox';
 import { ActionItem, type RowContext } from './ActionItem';
+import { useDeferredItems } from '../../shared/hooks/useDeferredItems';
 import { useText } from '../../shared/hooks/useText';
+
+const FIRST_ACTIONS = 20;
 
 const useStyles = makeStyles(theme => ({
   list: { listStyle: 'none', margin: 0, padding: 0 },
@@ -35,11 +38,12 @@ type Props = {
 export const ActionGroup = (props: Props) => {
   const { name, actions, draft, changes, context, isOneOfMany } = props;
   const classes = useStyles();
+  const shown = useDeferredItems(actions, FIRST_ACTIONS);
   return (
     <>
       {name !== undefined && <Heading {...props} name={name} />}
       <ul className={classes.list}>
-        {actions.map(action => (
+        {shown.map(action => (
           <ActionItem
             key={action.id}
             action={action}

@@ -7,6 +7,7 @@ import { PageHeader } from '../../shared/components/PageHeader';
 import { useLinks } from '../../shared/hooks/useLinks';
 import { useText } from '../../shared/hooks/useText';
 import { UntestedSecretsNotice } from './UntestedSecretsNotice';
+import { UpdateList } from './UpdateList';
 import { UpdateProgress } from './UpdateProgress';
 import { UpdateReview } from './UpdateReview';
 import { useTargets } from './useTargets';
@@ -55,11 +56,16 @@ function Round(props: {
       />
     );
   if (!data) {
-    const { done = 0, total = 0 } = progress ?? {};
+    const { targets = [], done = 0, total = 0 } = progress ?? {};
     const label = progress
       ? t('updates.reading', { done: String(done), total: String(total) })
       : t('pipelines.health.checking');
-    return <UpdateProgress label={label} done={done} total={total} />;
+    return (
+      <>
+        <UpdateProgress label={label} done={done} total={total} />
+        <UpdateList state="outdated" updates={targets} />
+      </>
+    );
   }
   return (
     <>

@@ -17,8 +17,9 @@ export function UpdateList({
   state,
   updates,
 }: {
-  state: UpdateState;
-  updates: readonly Update[];
+  /** `outdated` while the forms are being read. */
+  state: UpdateState | 'outdated';
+  updates: ReadonlyArray<Omit<Update, 'state'>>;
 }) {
   const t = useText();
   const links = useLinks();

@@ -32,6 +32,13 @@ export interface LoadedTargets {
   gaps: Gap[];
 }
 
+/** What is outdated, and of how many of its environments the forms have been read. */
+export interface Progress {
+  targets: Target[];
+  done: number;
+  total: number;
+}
+
 export const toEnvironmentKey = ({
   cluster,
   namespace,
@@ -83,7 +90,7 @@ export async function loadTargets(
     onProgress,
   }: {
     signal?: AbortSignal;
-    onProgress?(done: number, total: number): void;
+    onProgress?(progress: Progress): void;
   } = {},
 ): Promise<LoadedTargets> {
   const { items, incomplete } = await clients.api.listEnvironments({ signal });
@@ -91,7 +98,10 @@ export async function loadTargets(
     .filter(({ mayChange }) => mayChange)
     .map(listTargets)
     .filter(({ length }) => length > 0);
+  const targets = groups.flat();
   let done = 0;
+  const report = () => onProgress?.({ targets, done, total: groups.length });
+  if (groups.length > 0) report();
   await pLimit(CONCURRENCY).map(groups, async group => {
     for (const target of group) {
       signal?.throwIfAborted();
@@ -102,9 +112,8 @@ export async function loadTargets(
       }
     }
     done += 1;
-    onProgress?.(done, groups.length);
+    report();
   });
-  const targets = groups.flat();
   const oldTemplates: string[] = [];
   for (const template of new Set(
     targets.flatMap(({ form }) => form?.template ?? []),

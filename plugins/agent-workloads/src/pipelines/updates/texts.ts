@@ -67,6 +67,7 @@ export const updateMessages = {
       'The update stopped at a failure. What failed may already have the new values, and then no longer counts as outdated. Fix the cause, and check it with “Test” under Pipelines, before you start again with the others.',
   },
   states: {
+    outdated: 'Outdated',
     failed: 'Failed',
     unknown: 'Outcome unknown',
     running: 'Updating',

@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'react';
 import { asError } from '../../shared/format/errors';
-import { type LoadedTargets, loadTargets } from './loadTargets';
+import { type LoadedTargets, loadTargets, type Progress } from './loadTargets';
 import type { UpdateClients } from './useUpdateClients';
 
 /** Reads the targets once. They don't refresh, because the tasks must apply what the user has reviewed. */
 export function useTargets(clients: UpdateClients): {
   data?: LoadedTargets;
   error?: Error;
-  progress?: { done: number; total: number };
+  progress?: Progress;
 } {
   const [state, setState] = useState<ReturnType<typeof useTargets>>({});
   useEffect(() => {
@@ -16,7 +16,7 @@ export function useTargets(clients: UpdateClients): {
     const set = (next: typeof state) => !signal.aborted && setState(next);
     loadTargets(clients, {
       signal,
-      onProgress: (done, total) => set({ progress: { done, total } }),
+      onProgress: progress => set({ progress }),
     }).then(
       data => set({ data }),
       cause => set({ error: asError(cause) }),

@@ -3,6 +3,7 @@ import { makeStyles } from '@material-ui/core/styles';
 import type { AttemptView } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { Muted } from '../../shared/components/Muted';
 import { useStructuralMemo } from '../../shared/hooks/useStableValue';
+import { useDeferredItems } from '../../shared/hooks/useDeferredItems';
 import { useNow } from '../../shared/hooks/useNow';
 import { useTimeFormat } from '../../shared/hooks/useTimeFormat';
 import type { GateStates } from '../steps/stepStates';
@@ -17,6 +18,7 @@ const AHEAD = 0.08;
 const DAY = 24 * 3600 * 1000;
 
 const MINUTE_MS = 60_000;
+const FIRST_ROWS = 40;
 
 const useStyles = makeStyles(theme => ({
   note: {
@@ -61,9 +63,10 @@ export const Timeline = (props: {
 }) => {
   const { view, gates, getStepLink } = props;
   const { rows, ...axis } = useStructuralMemo(view, toTimeline);
+  const shown = useDeferredItems(rows, FIRST_ROWS);
   return (
     <Frame {...axis}>
-      {rows.map(row => (
+      {shown.map(row => (
         <TimelineRow
           key={row.step.name}
           row={row}

@@ -45,11 +45,12 @@ export interface OwnRun {
   waiting?: { snapshot: AttemptSnapshot; gate: WorkloadGate };
 }
 
-/** Names the runs that the caller may read, with the differing values that they may see. */
+/** Names the runs that the caller may read, with the differing values that they may see. A summary names none. */
 export async function describeNewerRuns(
   context: ReadContext<GateServices>,
   own: OwnRun,
   found: ReadonlyArray<Partial<FoundRun> & { record: AttemptRecord }>,
+  { isSummary }: { isSummary?: boolean },
 ): Promise<NewerRun[]> {
   const { readable, permitted } = await context.permissions.authorize(
     context.credentials,
@@ -79,6 +80,7 @@ export async function describeNewerRuns(
             ),
           }),
       };
+      if (isSummary) return run;
       const attempt = context.attempts.fromRecord(record);
       const { resource, view, workloadUid: uid } = attempt;
       if (!readable.includes(resource)) return run;

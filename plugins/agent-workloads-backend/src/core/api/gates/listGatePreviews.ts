@@ -1,12 +1,17 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { GatePreview } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import {
+  type GateDossier,
+  type GatePreview,
+  getActionTotals,
+  MAX_LISTED_ACTIONS,
+} from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { getErrorMessage } from '../../domain/text';
 import {
   listAttemptArtifacts,
   type ReadContext,
   readRunFiles,
 } from '../artifacts/readArtifacts';
-import { getWorkload } from '../views/getWorkload';
+import { getWaitingGates } from '../views/getWaitingGates';
 import { buildGateDossier } from './readGateDossier';
 import type { GateServices } from './services';
 
@@ -19,6 +24,7 @@ const MAX_LENGTH_PER_WORKLOAD = 1024 * 1024;
 export async function listGatePreviews(
   context: ReadContext<GateServices>,
   workloads: readonly string[],
+  isSummary: boolean,
 ): Promise<{ items: GatePreview[] }> {
   const end = new AbortController();
   const signal = AbortSignal.any([context.signal, end.signal]);
@@ -28,7 +34,7 @@ export async function listGatePreviews(
   const items = await Promise.all(
     workloads.map(workload =>
       Promise.race([
-        readPreview({ ...context, signal }, workload),
+        readPreview({ ...context, signal }, workload, isSummary),
         timeout,
       ]).catch(error => ({ dossiers: [], problem: getErrorMessage(error) })),
     ),
@@ -40,9 +46,10 @@ export async function listGatePreviews(
 async function readPreview(
   context: ReadContext<GateServices>,
   workload: string,
+  isSummary: boolean,
 ): Promise<GatePreview> {
   const [cluster = '', namespace = '', name = ''] = workload.split('/');
-  const detail = await getWorkload(context, { cluster, namespace, name });
+  const detail = await getWaitingGates(context, { cluster, namespace, name });
   const { uid, attempt, gates, connection } = detail;
   const ref = { cluster, namespace, name, uid, attempt };
   const preview: GatePreview = { uid, dossiers: [] };
@@ -52,12 +59,13 @@ async function readPreview(
   for (const { nodeId } of gates) {
     context.signal.throwIfAborted();
     if (length > MAX_LENGTH_PER_WORKLOAD) break;
-    const dossier = await buildGateDossier(
+    const whole = await buildGateDossier(
       context,
       run,
       { ...ref, nodeId },
-      { skipFiles: true },
+      { skipFiles: true, isSummary },
     );
+    const dossier = isSummary ? summarizeActions(whole) : whole;
     preview.dossiers.push(dossier);
     length += JSON.stringify(dossier).length;
   }
@@ -70,4 +78,11 @@ async function readPreview(
   } catch (error) {
     return { ...preview, problem: getErrorMessage(error) };
   }
+}
+
+function summarizeActions(dossier: GateDossier): GateDossier {
+  const totals = getActionTotals(dossier);
+  return totals.actions > MAX_LISTED_ACTIONS
+    ? { ...dossier, actions: [], totals }
+    : dossier;
 }

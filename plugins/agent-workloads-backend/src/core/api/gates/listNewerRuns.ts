@@ -31,7 +31,7 @@ export async function listNewerRuns(
   context: ReadContext<GateServices>,
   snapshot: AttemptSnapshot,
   gate: WorkloadGate,
-  { isQuick = false } = {},
+  { isQuick = false, isSummary = false } = {},
 ): Promise<NewerRuns> {
   const live = context.liveWorkloads.find(snapshot.resource);
   const createdAt = live?.status.argoWorkflow?.createdAt;
@@ -73,6 +73,7 @@ export async function listNewerRuns(
       runs: [...passed.runs, ...waiting.runs],
       isCut: passed.isIncomplete,
       isQuick,
+      isSummary,
     },
   );
 }
@@ -91,7 +92,12 @@ export async function previewNewerRuns(
 async function showNewerRuns(
   context: ReadContext<GateServices>,
   own: OwnRun,
-  atGate: { runs: FoundRun[]; isCut: boolean; isQuick?: boolean },
+  atGate: {
+    runs: FoundRun[];
+    isCut: boolean;
+    isQuick?: boolean;
+    isSummary?: boolean;
+  },
 ): Promise<NewerRuns> {
   const { live, since, waiting } = own;
   const isForAllRuns = !waiting || isStartGate(waiting.gate.nodeId);
@@ -108,7 +114,7 @@ async function showNewerRuns(
   const gap = newerRunsGap && { newerRunsIncomplete: true, newerRunsGap };
   const found = [...atGate.runs, ...started.runs.map(record => ({ record }))];
   if (found.length === 0) return { ...gap };
-  const newerRuns = await describeNewerRuns(context, own, found);
+  const newerRuns = await describeNewerRuns(context, own, found, atGate);
   if (started.runs.length > 0) newerRuns.sort(compareNewerRuns);
   return { newerRuns, ...gap };
 }

@@ -5,7 +5,6 @@ import {
   type Objection,
   type PortalAction,
   type ProposedAction,
-  type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { findActionDescriptor } from '../../domain/actions/actionDescriptors';
 import {
@@ -22,6 +21,7 @@ import {
   readRunFiles,
 } from '../artifacts/readArtifacts';
 import { readGateContext } from '../artifacts/readGateContext';
+import type { GateRun } from '../views/getWaitingGates';
 import { getWorkload } from '../views/getWorkload';
 import { mayContinueActions } from './continueActions';
 import { listObjections } from './listObjections';
@@ -47,9 +47,9 @@ export async function readGateDossier(
 /** Like `readGateDossier`, for a run that the request has already read. */
 export async function buildGateDossier(
   context: ReadContext<GateServices>,
-  run: { snapshot: AttemptSnapshot; files: RunFiles; workload: WorkloadDetail },
+  run: { snapshot: AttemptSnapshot; files: RunFiles; workload: GateRun },
   { nodeId, ...ref }: AttemptRef & { nodeId: string },
-  options?: { skipFiles: boolean },
+  options?: { skipFiles: boolean; isSummary: boolean },
 ): Promise<GateDossier> {
   const { snapshot, files } = run;
   const { gateHistory, phase, pipeline } = run.workload;
@@ -80,6 +80,7 @@ export async function buildGateDossier(
     isWaiting &&
     (await listNewerRuns(context, snapshot, found.gate, {
       isQuick: options?.skipFiles,
+      isSummary: options?.isSummary,
     }));
   const connection = findKnownConnection(context.clusters, ref);
   const ruleParameters = listRuleParameters([found.gate], connection);

@@ -39,8 +39,11 @@ export function addGateRoutes(
     '/gates/previews',
     read((req, caller, res) => {
       limiter.acquire(caller.credentials, res);
-      const { workloads } = getValidatedQuery<{ workloads: string }>(req);
-      return listGatePreviews(as(caller), workloads.split(','));
+      const { workloads, summary = false } = getValidatedQuery<{
+        workloads: string;
+        summary?: boolean;
+      }>(req);
+      return listGatePreviews(as(caller), workloads.split(','), summary);
     }),
   );
 

@@ -1,13 +1,10 @@
 import {
   agentWorkloadEmergencyStopPermission,
-  LABELS,
   type AttemptSummary,
   type WorkloadDetail,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
 import { computeStanding } from '../../domain/workload/standing';
-import { findKnownConnection } from '../../kube/namespaces/getConnection';
 import type { WorkloadRef } from '../permissions/resource';
-import { withReplacement } from '../read/withReplacement';
 import { listAllGates, listAttemptSummaries } from '../read/AttemptReader';
 import type {
   CallContext,
@@ -22,7 +19,9 @@ import {
   findEmergencyStopScope,
 } from '../control/buildRunControls';
 import { toAttemptKey, type WorkloadSnapshot } from '../read/WorkloadSnapshot';
+import { withApproverProblems } from './withApproverProblems';
 import { withMaskedGates } from './withMaskedGates';
+import { withShownGates } from './withShownGates';
 import {
   findStoredRevocation,
   listRevokedOutcomes,
@@ -31,11 +30,7 @@ import {
 import { findVerifiedOutcome, toWorkloadDetail } from './workloadViews';
 import type { ViewServices } from './services';
 import { showParameterChanges, withMaskedSpec } from './showParameters';
-import {
-  loadAttempt,
-  findWorkload,
-  attemptNotFoundError,
-} from '../read/loadAttempt';
+import { findWorkload, attemptNotFoundError } from '../read/loadAttempt';
 import { VALUE_PERMISSIONS, buildViewContext } from './buildViewContext';
 
 /** Each needs its whole record. */
@@ -61,17 +56,12 @@ export async function getWorkload(
       ? found.live
       : liveWorkloads.getArchivedSnapshot(found.record);
   if (found.kind !== 'live' && !ref.uid) audience.addArchived(ref, newest.uid);
-  const maskGates = (view: WorkloadDetail) =>
-    withMaskedGates(context, view, () =>
-      loadAttempt(
-        context,
-        { ...ref, uid: view.uid, attempt: view.attempt },
-        caller.readable,
-      ),
-    );
   if (requestedAttempt !== undefined && requestedAttempt !== newest.attempt)
-    return maskGates(
+    return withMaskedGates(
+      context,
       await getEarlierAttempt(context, newest, requestedAttempt, caller),
+      newest.resource,
+      caller,
     );
   const { attempt, status, uid, clusterUid } = newest;
   const key = { clusterUid, workloadUid: uid };
@@ -130,9 +120,7 @@ export async function getWorkload(
     caller,
   });
   const shown = await describeOutsideRun(context, newest, masked, caller);
-  const labels = newest.batch ? { [LABELS.batch]: newest.batch } : undefined;
-  const metadata = { name: ref.name, uid, labels };
-  return withReplacement(context, { metadata }, await maskGates(shown));
+  return withShownGates(context, newest, shown, caller);
 }
 
 async function getEarlierAttempt(
@@ -179,42 +167,4 @@ async function withGateOutcomes(
       return { ...summary, ...(gateOutcome && { gateOutcome }), ...revoked };
     }),
   );
-}
-
-/** Adds problems with approvers to the gates that wait for people. */
-async function withApproverProblems(
-  services: ViewServices,
-  snapshot: WorkloadSnapshot,
-  detail: WorkloadDetail,
-): Promise<WorkloadDetail> {
-  const { authors, resource } = snapshot;
-  const waiting = detail.gateHistory.filter(
-    ({ state, terms }) => state === 'Waiting' && terms.mode !== 'Policy',
-  );
-  const { unknownRequester = services.settings.unknownRequester } =
-    findKnownConnection(services.clusters, resource) ?? {};
-  const [checks, deadEnds] = await Promise.all([
-    services.approverValidator.check(
-      waiting.map(({ terms }) => ({ ...terms, authors, unknownRequester })),
-    ),
-    services.approverValidator.describeNobodyLeft(
-      snapshot.openGates.flatMap(({ trusted }) => trusted ?? []),
-      authors,
-    ),
-  ]);
-  return {
-    ...detail,
-    gateHistory: detail.gateHistory.map(gate => {
-      const approverProblems = [
-        ...(gate.approverProblems ?? []),
-        ...(checks[waiting.indexOf(gate)]?.problems ?? []),
-      ];
-      const nobodyLeft = deadEnds.get(gate.nodeId);
-      return {
-        ...gate,
-        ...(approverProblems.length > 0 && { approverProblems }),
-        ...(nobodyLeft && { nobodyLeft }),
-      };
-    }),
-  };
 }

@@ -6,17 +6,24 @@ import { hasLoopItem } from '../../domain/run/masking/loopItems';
 import type { ViewServices } from './services';
 import { getGateMasks } from '../read/getAttemptMask';
 import { maskGate } from '../masking/maskGate';
-import type { AttemptSnapshot } from '../read/AttemptReader';
+import type { CallContext, Caller } from '../callers/CallerResolver';
+import type { WorkloadRef } from '../permissions/resource';
+import { loadAttempt } from '../read/loadAttempt';
 
 /** Masks the gates of a connected run. Its mask takes the whole graph, so it is read only if a gate can have a value. */
 export async function withMaskedGates(
-  services: ViewServices,
+  context: CallContext<ViewServices>,
   detail: WorkloadDetail,
-  loadAttempt: () => Promise<AttemptSnapshot>,
+  { cluster, namespace, name }: WorkloadRef,
+  { readable }: Pick<Caller, 'readable'>,
 ): Promise<WorkloadDetail> {
-  const { connection, gateHistory } = detail;
+  const { connection, gateHistory, uid, attempt } = detail;
   if (!connection || !gateHistory.some(hasValues)) return detail;
-  const getMasks = await getGateMasks(services, await loadAttempt());
+  const ref = { cluster, namespace, name, uid, attempt };
+  const getMasks = await getGateMasks(
+    context,
+    await loadAttempt(context, ref, readable),
+  );
   return {
     ...detail,
     gateHistory: gateHistory.map(gate => maskGate(gate, getMasks(gate.nodeId))),

@@ -4,6 +4,7 @@ import { ServiceUnavailableError } from '@backstage/errors';
 import type { Knex } from 'knex';
 import type { Clock } from '../../runtime/Clock';
 import { repeat } from '../../runtime/repeat';
+import { shareReads } from '../../runtime/shareReads';
 import {
   compareMarkers,
   type RestoreMarker,
@@ -60,6 +61,7 @@ export class RestoreGuard {
   readonly #listeners = new Set<(cluster: string) => void>();
   /** By cluster: cancels the advance that is due. */
   readonly #due = new Map<string, () => void>();
+  readonly #readRow = shareReads(async uid => this.#row(uid).first());
   #stops: Array<() => void> = [];
 
   constructor(options: Options) {
@@ -145,11 +147,11 @@ export class RestoreGuard {
   }
 
   /** When a restore was last detected. Call `check` first. */
-  async restoredAt(
-    clusterUid: string,
-    db = this.#options.db,
-  ): Promise<string | undefined> {
-    return (await this.#row(clusterUid, db).first())?.restored_at ?? undefined;
+  async restoredAt(clusterUid: string, db?: Knex): Promise<string | undefined> {
+    const row = await (db
+      ? this.#row(clusterUid, db).first()
+      : this.#readRow(clusterUid));
+    return row?.restored_at ?? undefined;
   }
 
   /**
