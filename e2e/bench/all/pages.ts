@@ -105,6 +105,10 @@ function listPageCases(data: DataSet): Record<string, PageCase> {
       ...form,
       async act(page) {
         await form.ready(page).pressSequentially(KEYSTROKES, { delay: 100 });
+        // The form takes the text after a pause.
+        await page.waitForFunction(
+          "document.querySelector('#root_namespace').value.endsWith('shops')",
+        );
         return KEYSTROKES.length;
       },
     },

@@ -84,6 +84,25 @@ afterEach(() => {
 
 describe('the environment template', () => {
   it.each([
+    ['a pause', () => {}],
+    ['leaving the field', () => userEvent.tab()],
+  ])(
+    'takes a typed title after %s, and names the namespace after it',
+    async (_, end) => {
+      await renderTemplate('pipeline-environment');
+      await userEvent.type(
+        await screen.findByLabelText(/^Title/),
+        'Pricex{Backspace}s',
+      );
+      await end();
+      expect(
+        await screen.findByDisplayValue('team-prices'),
+      ).toBeInTheDocument();
+      expect(screen.getByLabelText(/^Title/)).toHaveValue('Prices');
+    },
+  );
+
+  it.each([
     [false, 'show'],
     [true, 'pullRequest'],
   ])(

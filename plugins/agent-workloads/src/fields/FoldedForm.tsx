@@ -16,6 +16,7 @@ import { type FormField, listFormFields, matchesPath } from './listFormFields';
 import { formatManagerNotice, HasManagerNoticeContext } from './managerNotice';
 import { useExistingResource } from './useExistingResource';
 import { useMergedChanges } from './useMergedChanges';
+import { useTypedValue } from './useTypedValue';
 import { RestrictedDelivery } from './RestrictedDelivery';
 import { useEnvironments } from '../shared/hooks/useEnvironments';
 
@@ -85,9 +86,7 @@ export const FoldedForm = (props: Props) => {
     folds.find(fold => fold.fields.some(each => matchesPath(each, path)));
   const unfolded = fields.filter(field => !findFold(field));
   const renderInput = (field: FormField) => (
-    <div className={classes.field}>
-      <Field page={page} field={field} />
-    </div>
+    <Field page={page} field={field} className={classes.field} />
   );
   const renderChoice = (field: FormField) => {
     if (isEnvironment && applyRefusal && field.path === 'delivery')
@@ -191,7 +190,7 @@ function hasErrors(errors: unknown): boolean {
   );
 }
 
-function Field(props: { page: Props; field: FormField }) {
+function Field(props: { page: Props; field: FormField; className: string }) {
   const { page, field } = props;
   const { SchemaField } = page.registry.fields;
   const isMissing =
@@ -199,25 +198,27 @@ function Field(props: { page: Props; field: FormField }) {
     field.formData === undefined &&
     !NAME_FIELDS.includes(field.uiSchema['ui:field']);
   useReveal(isMissing || hasErrors(field.errorSchema));
-  // SchemaField doesn't render again for a new function, so it would merge its value into outdated answers.
-  const latest = useRef(field);
-  latest.current = field;
+  const { handlers, ...input } = useTypedValue(field);
   // The context has all answers, so every field that gets it renders again on every keystroke.
   const needsAnswers =
     field.uiSchema['ui:field'] || field.schema.properties || field.schema.items;
   const formContext = needsAnswers
     ? page.formContext
     : { ...page.formContext, formData: undefined };
-  return SchemaField ? (
-    <SchemaField
-      {...field}
-      registry={{ ...page.registry, formContext }}
-      formContext={formContext}
-      disabled={page.disabled}
-      readonly={page.readonly}
-      onChange={(...change) => latest.current.onChange(...change)}
-      onBlur={page.onBlur}
-      onFocus={page.onFocus}
-    />
-  ) : null;
+  return (
+    <div className={props.className} {...handlers}>
+      {SchemaField && (
+        <SchemaField
+          {...field}
+          {...input}
+          registry={{ ...page.registry, formContext }}
+          formContext={formContext}
+          disabled={page.disabled}
+          readonly={page.readonly}
+          onBlur={page.onBlur}
+          onFocus={page.onFocus}
+        />
+      )}
+    </div>
+  );
 }

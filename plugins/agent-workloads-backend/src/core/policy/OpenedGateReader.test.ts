@@ -27,6 +27,8 @@ describe.each(databases.eachSupportedId())('OpenedGateReader on %p', id => {
         opened_at: toTime(index),
         at: toTime(5000 - index),
         by_policy: false,
+        approvers: '',
+        rule: '',
         record: '{}',
       }));
       await db.batchInsert('gate_cases', rows, 100);

@@ -30,13 +30,31 @@ export interface LiveSchedule {
   requester?: ScheduleRequester;
 }
 
+/** Each list reads all schedules. A cached schedule is immutable, and belongs to one cluster. */
+const requesters = new WeakMap<
+  AgentWorkloadSchedule,
+  { sealer: Sealer; requester?: ScheduleRequester }
+>();
+
+function findRequester(
+  sealer: Sealer,
+  store: ClusterStore,
+  schedule: AgentWorkloadSchedule,
+): ScheduleRequester | undefined {
+  const known = requesters.get(schedule);
+  if (known?.sealer === sealer) return known.requester;
+  const requester = verifyScheduleRequester(sealer, store.clusterUid, schedule);
+  requesters.set(schedule, { sealer, requester });
+  return requester;
+}
+
 export function toLiveSchedule(
   sealer: Sealer,
   store: ClusterStore,
   schedule: AgentWorkloadSchedule,
 ): LiveSchedule {
   const { namespace, name } = schedule.metadata;
-  const requester = verifyScheduleRequester(sealer, store.clusterUid, schedule);
+  const requester = findRequester(sealer, store, schedule);
   return {
     store,
     schedule,

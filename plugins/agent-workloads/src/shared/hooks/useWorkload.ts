@@ -93,6 +93,8 @@ export function useWorkloadAtAttempt(
   return useWorkload(workload, isCurrent ? undefined : attempt);
 }
 
+const GRAPH_FRESH_MS = 15_000;
+
 /** The steps of one attempt, live. */
 export function useAttempt(
   ref: KnownWorkload,
@@ -102,7 +104,13 @@ export function useAttempt(
   return useLiveQuery(
     ['attempt', ref.uid, attempt],
     (api, request) => api.getAttempt(ref, attempt, request),
-    { ...options, isAffectedBy: matchUid(ref), isWaiting },
+    // Signals and polls keep it current, so a dialog or a tab that opens needn't load a large graph again.
+    {
+      ...options,
+      isAffectedBy: matchUid(ref),
+      isWaiting,
+      staleTime: GRAPH_FRESH_MS,
+    },
   );
 }
 

@@ -1,7 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import {
   ANNOTATIONS,
-  parsePlatformRecord,
   readEnvironmentValue,
   TEMPLATE_VERSION,
   type EnvironmentView,
@@ -19,6 +18,7 @@ import { findOutdatedPipeline } from '../pipelines/findOutdatedPipeline';
 import { getPipelineTemplate } from '../pipelines/templateRecord';
 import { getEnvironmentTemplate } from './getEnvironmentTemplate';
 import { formatValue } from './formatValue';
+import { readPlatformRecord } from './readPlatformRecord';
 import type { SharedValues } from './separatePlatformValues';
 
 type Context = Pick<ProvisioningServices, 'config' | 'sealer'> & {
@@ -26,20 +26,28 @@ type Context = Pick<ProvisioningServices, 'config' | 'sealer'> & {
 };
 type EnvironmentConfigMap = { metadata: ObjectMeta; data?: unknown };
 
+/** The config doesn't change, and a list compares it with each environment. */
+const sharedValues = new WeakMap<SharedValues, Map<string, unknown>>();
+
+function readSharedValue(shared: SharedValues, name: string): unknown {
+  const known = sharedValues.get(shared) ?? new Map<string, unknown>();
+  sharedValues.set(shared, known);
+  if (!known.has(name)) known.set(name, readEnvironmentValue(shared, name));
+  return known.get(name);
+}
+
 function listChangedValues(
   configMap: EnvironmentConfigMap,
   shared: SharedValues,
 ): OutdatedReason[] {
-  const record = parsePlatformRecord(
-    configMap.metadata.annotations?.[ANNOTATIONS.platformValues],
-  );
+  const record = readPlatformRecord(configMap);
   const { agentImage, ...recorded } = record?.values ?? { agentImage: null };
   // An environment keeps this image if the platform has none. Its ConfigMap shows it even without a record.
   if (agentImage !== undefined && shared.agentImage)
     recorded.agentImage = getData(configMap).agent_image ?? null;
   return [
     ...Object.entries(recorded).flatMap(([name, before]): OutdatedReason[] => {
-      const after = readEnvironmentValue(shared, name);
+      const after = readSharedValue(shared, name);
       return isDeepStrictEqual(before, after)
         ? []
         : [
@@ -76,7 +84,7 @@ function compareTemplate(
 ): OutdatedReason[] {
   const { annotations = {} } = configMap.metadata;
   const text = annotations[ANNOTATIONS.platformValues];
-  const record = parsePlatformRecord(text);
+  const record = readPlatformRecord(configMap);
   const name = getEnvironmentTemplate(configMap);
   if (record && templates.isUnavailable)
     return [{ type: 'template', unchecked: true }];
