@@ -10,6 +10,7 @@ export default defineConfig({
       'packages/agent-steps',
       'packages/change-steps',
       'packages/dev-cluster',
+      'packages/installer',
       'e2e/contract',
       'e2e/install',
       'e2e/upgrade',

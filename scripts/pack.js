@@ -1,7 +1,7 @@
 'use strict';
 /**
  * `npm run pack [-- FOLDER]`: builds the plugin packages and packs them into FOLDER (`tarballs`), exactly as npm gets
- * them. FOLDER also gets `resolutions.json`, with which a Backstage uses them from its own folder `vendor`.
+ * them. FOLDER also gets `resolutions.json`, which lists them, and the installer that holds them all.
  *
  * It takes the declarations from `dist-types`, so compile first.
  */
@@ -54,13 +54,39 @@ function pack(copies) {
   });
 }
 
+/** Its unpacked form stays for scripts/add-to-backstage.js. */
+function packInstaller(places) {
+  const { buildInstaller } = require('tsx/cjs/api').require(
+    inRoot('packages/installer/src/pack/buildInstaller.ts'),
+    __filename,
+  );
+  const parent = path.join(folder, 'installer');
+  const target = path.join(parent, 'package');
+  const tarballs = Object.fromEntries(
+    places.map(([name, place]) => [
+      name,
+      path.join(folder, path.basename(place)),
+    ]),
+  );
+  const { version } = buildInstaller(root, target, tarballs);
+  addPublicAddress(target, 'packages/installer', repository);
+  const draft = path.join(folder, 'draft.tar');
+  const file = path.join(folder, `agent-workloads-installer-${version}.tgz`);
+  writeTar(draft, parent, 'package');
+  run('gzip', ['--no-name', draft]);
+  fs.renameSync(`${draft}.gz`, file);
+  console.log(`\nThe installer is ${file}`);
+}
+
 fs.rmSync(folder, { recursive: true, force: true });
 fs.mkdirSync(folder, { recursive: true });
 const copies = fs.mkdtempSync(path.join(os.tmpdir(), 'agent-workloads-pack-'));
 try {
   backstage('repo', 'build');
+  const packed = pack(copies);
+  packInstaller(packed);
   const places = {
-    ...Object.fromEntries(pack(copies)),
+    ...Object.fromEntries(packed),
     // Backstage itself needs this version with Node 24. An older one ends the backend.
     'better-sqlite3': resolutions['better-sqlite3'],
   };

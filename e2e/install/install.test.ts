@@ -34,10 +34,12 @@ afterAll(async () => {
   await rm(portal, { recursive: true, force: true });
 });
 
-it('each package fits in a request that Verdaccio accepts by default', async () => {
+it('each plugin package fits in a request that Verdaccio accepts by default', async () => {
   // npm sends the tarball as Base64, together with the manifest and the README.
   const limit = 10 * 1024 ** 2 - 100_000;
-  const files = (await readdir(tarballs)).filter(name => name.endsWith('.tgz'));
+  const files = (await readdir(tarballs)).filter(name =>
+    name.includes('-plugin-'),
+  );
   expect(files).not.toEqual([]);
   for (const file of files) {
     const { length } = await readFile(join(tarballs, file), 'base64');

@@ -114,6 +114,12 @@ const SUITES = [
   vitest('change-steps', 'packages/change-steps/', [
     ...[COMMON, METER, ...MANIFESTS],
   ]),
+  vitest('installer', 'packages/installer/', [
+    COMMON,
+    FRONTEND,
+    'docs/how-to/',
+    ...MANIFESTS,
+  ]),
   vitest('dev-cluster', DEV_CLUSTER, [
     ...[COMMON, METER, 'packages/agent-steps/', 'packages/change-steps/'],
     ...[`${BACKEND}src/core/domain/__fixtures__/`, ...MANIFESTS],

@@ -184,8 +184,6 @@ function browser(context) {
   return runPlaywright('browser', filters, context);
 }
 
-const INSTALLER_TESTS = /^(addToBackstage|adoption|connectNamespace)\./;
-
 /** Runs a command of the installer, which has the Node.js of somebody else's Backstage. */
 async function runOnHostNode({ run: runCommand }, args) {
   const { node, env } = toolsFor(await ensureHostNode());
@@ -200,19 +198,11 @@ async function packages(context) {
 /** Runs the tests of the scripts with Node's own test runner. */
 async function scripts(context) {
   const folder = inRoot('scripts/test');
-  const { installer = [], others = [] } = Object.groupBy(
-    fs.readdirSync(folder),
-    name => (INSTALLER_TESTS.test(name) ? 'installer' : 'others'),
-  );
-  const toArguments = names => [
+  const output = await context.run(context.tools.node, [
     '--test',
     '--test-reporter=tap',
-    ...names.map(name => join(folder, name)),
-  ];
-  const output = [
-    await context.run(context.tools.node, toArguments(others)),
-    await runOnHostNode(context, toArguments(installer)),
-  ].join('\n');
+    ...fs.readdirSync(folder).map(name => join(folder, name)),
+  ]);
   const count = name =>
     output
       .matchAll(new RegExp(`^# ${name} (\\d+)$`, 'gm'))

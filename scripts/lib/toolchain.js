@@ -106,14 +106,32 @@ function checkDisks({ dataDir }) {
   assertDiskSpace([{ folder: root, gigabytes: 2.6 }, cache, data]);
 }
 
+const EVERYTHING = {
+  stamp: inRoot('node_modules/.agent-workloads-install'),
+  command: ['install', '--immutable'],
+};
+const FOR_PACK = {
+  stamp: inRoot('node_modules/.agent-workloads-pack'),
+  command: [
+    'workspaces',
+    'focus',
+    '--production',
+    '@agent-workloads/installer',
+  ],
+};
+
 /** Installs the packages of the lockfile, unless they are installed. */
-async function ensureInstalled({ node, env }, { logsDir }, signal) {
-  const stamp = inRoot('node_modules/.agent-workloads-install');
+async function ensureInstalled(
+  { node, env },
+  { logsDir },
+  signal,
+  { stamp, command } = EVERYTHING,
+) {
   // Nothing is compiled, so the packages fit every Node of this system.
   const digest = digestOf(packageFiles(), process.platform, process.arch);
   if (readStamp(stamp) === digest) return;
   await step('installing packages', say =>
-    run(node, [findYarn(), 'install', '--immutable'], {
+    run(node, [findYarn(), ...command], {
       env: {
         // Yarn's main thread is the bottleneck, so the threads that write its files must leave it a core.
         UV_THREADPOOL_SIZE: availableParallelism() > 2 ? '4' : '1',
@@ -207,6 +225,17 @@ async function install(settings, signal, oldestNode = OLDEST_NODE) {
   return tools;
 }
 
+/** Installs only the installer's dependencies. In a checkout that has all packages, that would remove the others. */
+async function installForPack(settings, signal, oldestNode) {
+  if (fs.existsSync(EVERYTHING.stamp))
+    return install(settings, signal, oldestNode);
+  assertNodeVersion(process.versions.node, oldestNode);
+  claimFolder(settings);
+  const tools = toolsFor(process.execPath);
+  await ensureInstalled(tools, settings, signal, FOR_PACK);
+  return tools;
+}
+
 async function ensureAllSteps(context) {
   for (const name of ['agent-steps', 'change-steps'])
     await ensureSteps(name, context);
@@ -244,6 +273,7 @@ async function prepare(settings, signal) {
 
 module.exports = {
   install,
+  installForPack,
   prepare,
   prepareCluster,
   prepareStart,

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { queryNpm } from './queryNpm';
-import { VERSION } from './version';
+import { INSTALLER_FILE, VERSION } from './version';
 
 export interface PackedPackage {
   name: string;
@@ -21,10 +21,13 @@ export function listPackages(npmOptions: readonly string[]): PackedPackage[] {
     readFileSync('tarballs/resolutions.json', 'utf8'),
   ).resolutions;
   return Object.entries(resolutions)
+    .concat([['@agent-workloads/installer', `file:./${INSTALLER_FILE}`]])
     .filter(([, source]) => source.startsWith('file:'))
     .sort(([a], [b]) => Number(isLibrary(b)) - Number(isLibrary(a)))
     .map(([name, source]) => {
-      if (!source.includes(`-${VERSION}-`))
+      if (
+        ![`-${VERSION}-`, `-${VERSION}.tgz`].some(part => source.includes(part))
+      )
         throw new Error(
           `${name} wasn't packed as ${VERSION}. Run \`npm run pack\`.`,
         );

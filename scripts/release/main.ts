@@ -7,7 +7,7 @@ const USAGE = `Usage, from the repository's root: npx tsx scripts/release/main.t
 
   check TAG            checks that everything has the tag's version
   check-npm [OPTION…]  checks that the release workflow can publish the packages
-  files                writes the manifests and archives to dist/release
+  files                writes the release's downloads to dist/release
   publish [OPTION…]    publishes the packages; with --stage-new, it stages those that were never published
   start-services       starts the public images that an environment installs, with Docker
 

@@ -3,6 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 const read = (file: string): string => readFileSync(file, 'utf8');
 
 export const VERSION: string = JSON.parse(read('package.json')).version;
+export const INSTALLER_FILE = `agent-workloads-installer-${VERSION}.tgz`;
 
 /** Everything that doesn't have the version of this tag. */
 export function findVersionProblems(tag: string): string[] {
@@ -14,9 +15,11 @@ export function findVersionProblems(tag: string): string[] {
     ...files.map(file => [file, JSON.parse(read(file)).version]),
     ...['install/portal/values.yaml', ...globSync('docs/**/*.md')].flatMap(
       file =>
-        [...read(file).matchAll(/(?:tag: |-steps:)(\d+\.\d+\.\d+)/g)].map(
-          ([, version]) => [file, version],
-        ),
+        [
+          ...read(file).matchAll(
+            /(?:tag: |-steps:|-installer-)(\d+\.\d+\.\d+)/g,
+          ),
+        ].map(([, version]) => [file, version]),
     ),
   ];
   const hasNotes = read('docs/reference/release-notes.md').includes(

@@ -123,6 +123,7 @@ describe('npm packages', () => {
     assert.deepEqual(listUploads(runWithMocks(publish, registry).calls), [
       'npm publish ui-node-1.2.3-0.tgz',
       'npm stage publish ui-1.2.3-0.tgz',
+      'npm stage publish agent-workloads-installer-1.2.3.tgz',
     ]);
   });
 

@@ -34,6 +34,20 @@ describe('the plugin in the new frontend system', () => {
     ).toBeInTheDocument();
   });
 
+  it('leads from its second item in the sidebar to the inbox', async () => {
+    renderTestApp({
+      features: [plugin, fake],
+      initialRouteEntries: ['/agent-workloads-approvals'],
+    });
+    expect(
+      await screen.findByRole(
+        'tab',
+        { name: /^Approvals/, selected: true },
+        { timeout: 60_000 },
+      ),
+    ).toBeInTheDocument();
+  });
+
   it.each([
     'scaffolder-form-field:agent-workloads/cluster',
     'scaffolder-form-field:agent-workloads/environment',

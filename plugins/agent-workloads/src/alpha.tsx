@@ -1,6 +1,7 @@
 import {
   ApiBlueprint,
   createFrontendPlugin,
+  createRouteRef,
   discoveryApiRef,
   fetchApiRef,
   PageBlueprint,
@@ -10,7 +11,9 @@ import {
   AgentWorkloadsClient,
   PLUGIN_ID,
 } from '@agent-workloads/backstage-plugin-agent-workloads-common';
+import { Navigate } from 'react-router-dom';
 import { agentWorkloadsApiRef } from './api';
+import { AgentApprovalsIcon } from './approvals/AgentApprovalsIcon';
 import { entityExtensions } from './entity/extensions';
 import { Router } from './extensionParts';
 import { formFields } from './fields/extensions';
@@ -18,16 +21,35 @@ import { homeExtensions } from './home/extensions';
 import { batchRouteRef, rootRouteRef, templateRouteRef } from './routes';
 import { searchExtensions } from './search/extensions';
 import { createPageFetch } from './shared/createPageFetch';
+import { useLinks } from './shared/hooks/useLinks';
 
 const page = PageBlueprint.make({
   params: {
     path: '/agent-workloads',
-    title: 'Agent Workloads',
+    // The sidebar has no room for the plugin's name.
+    title: 'Runs',
     icon: <AccountTreeIcon fontSize="inherit" />,
     // Each page has its own heading.
     noHeader: true,
     routeRef: rootRouteRef,
     loader: async () => <Router />,
+  },
+});
+
+const ApprovalsRedirect = () => (
+  <Navigate to={useLinks().approvals()} replace />
+);
+
+/** Only a page gets an item in the sidebar, and the plugin's own page serves the inbox. */
+const approvals = PageBlueprint.make({
+  name: 'approvals',
+  params: {
+    path: '/agent-workloads-approvals',
+    title: 'Approvals',
+    icon: <AgentApprovalsIcon />,
+    noHeader: true,
+    routeRef: createRouteRef(),
+    loader: async () => <ApprovalsRedirect />,
   },
 });
 
@@ -58,6 +80,7 @@ export default createFrontendPlugin({
   externalRoutes: { template: templateRouteRef },
   extensions: [
     page,
+    approvals,
     api,
     ...formFields,
     ...entityExtensions,

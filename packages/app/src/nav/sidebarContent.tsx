@@ -22,7 +22,6 @@ import { SwitchUserItem } from '../signIn';
 import { NotificationsItem, UnreadIcon } from './NotificationsItem';
 import { SidebarLogo } from './SidebarLogo';
 
-/** The page's title is the name of the portal, so this item has a shorter one. */
 const WorkloadsItem = (props: { icon: ReactElement | null; href: string }) => {
   const { icon, href } = props;
   const { pathname } = useLocation();
@@ -60,7 +59,8 @@ export const sidebarContent = NavContentBlueprint.make({
       ));
       // Search has its own place above.
       nav.take('page:search');
-      // It has its own item, with the number of unread notifications.
+      // These have their own items, with a number beside the text.
+      nav.take('page:agent-workloads/approvals');
       nav.take('page:notifications');
       return (
         <Sidebar>

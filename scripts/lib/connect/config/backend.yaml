@@ -1,3 +1,0 @@
-backend:
-  database:
-    connection: { directory: ../../.cache/database }
