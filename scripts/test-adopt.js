@@ -1,11 +1,12 @@
 'use strict';
 /**
- * `npm run test:adopt`: makes a new Backstage outside the checkout, and follows the guides on the real cluster: the five
- * commands of 0.8.0, upgrade.md to the last commit, and run-in-production.md. It takes over 15 minutes, so `npm test` leaves it out.
+ * `npm run test:adopt`: makes a new Backstage outside the checkout, and follows the guides on the real cluster: install.md
+ * of 0.8.0, upgrade.md with this checkout's installer, run-in-production.md, and the removal. It takes over 15 minutes,
+ * so `npm test` leaves it out.
  *
- *   --five-commands       follow only install.md instead, with the last commit
- *   --by-hand             follow "Install by hand" and connect-a-namespace.md instead
- *   --from SOURCE         follow add-to-backstage.md on the embedded cluster instead. SOURCE is vendor, git or registry
+ *   --new                 follow the last commit's install.md instead, and then the removal
+ *   --approvals           follow "Install only approval requests" and connect-a-namespace.md instead
+ *   --example             follow "Try it without a cluster" instead
  *   --create-app VERSION  each release of Backstage has its own
  *   --latest              raise the app's Backstage packages to their latest versions first
  *   --locked              start from a lockfile of Backstage 1.55. A new app gets newer libraries than an existing one has
@@ -17,10 +18,8 @@ const { tmpdir } = require('node:os');
 const { delimiter, join } = require('node:path');
 const { parseArgs } = require('node:util');
 const { withPortal } = require('./lib/adoptedPortal');
-const { versionsFor, withResolutions } = require('./lib/adoption');
 const { run } = require('./lib/commands');
 const { NEWEST_HOST_NODE, ensureHostNode } = require('./lib/hostNode');
-const { SOURCES } = require('./lib/packageSources');
 const { until } = require('./lib/product');
 const { durations, seconds, step } = require('./lib/progress');
 const { inRoot, readSettings, root } = require('./lib/settings');
@@ -32,7 +31,6 @@ const { install, toolsFor } = require('./lib/toolchain');
 
 const PORTS = {
   cluster: 23100,
-  source: 23116,
   backend: 23117,
   pages: 23118,
   deployed: 23119,
@@ -72,6 +70,19 @@ function withYarn(env, folder) {
   return { ...env, PATH: [bin, env.PATH].join(delimiter) };
 }
 
+const INSTALLER = `agent-workloads-installer-${require('../package.json').version}.tgz`;
+
+/** Hides the checkout from a command of the installer, apart from the Node.js in it. */
+function withoutCheckout(script) {
+  if (!script.includes(INSTALLER)) return script;
+  const quote = text => `'${text.replaceAll("'", "'\\''")}'`;
+  const mounts = fs
+    .readdirSync(root, { withFileTypes: true })
+    .filter(entry => entry.isDirectory() && entry.name !== '.tools')
+    .map(({ name }) => `mount -t tmpfs none ${quote(inRoot(name))}\n`);
+  return `unshare --mount bash -eo pipefail -c ${quote(mounts.join('') + script)}`;
+}
+
 /** Packages are installed only after this file loads. */
 const requireTypeScript = file =>
   require('tsx/cjs/api').require(inRoot(file), __filename);
@@ -100,11 +111,12 @@ async function onNewCluster({ folder, env, command, ...context }, work) {
       folder,
       shell: script =>
         step(script.split('\n')[0], () =>
-          command(['bash', '-ec', script], folder),
+          command(['bash', '-ec', withoutCheckout(script)], folder),
         ),
       confirm: script =>
         step(script.split('\n')[0], () =>
-          runInTerminal(script, {
+          runInTerminal(withoutCheckout(script), {
+            earlier: { 'Ok to proceed?': 'y' },
             question: '(y/N)',
             answer: 'y',
             cwd: folder,
@@ -128,7 +140,7 @@ async function onNewCluster({ folder, env, command, ...context }, work) {
 async function connectWithScript(context) {
   const pictures = inRoot('.agent-workloads');
   fs.mkdirSync(pictures, { recursive: true });
-  const story = context.isNew ? 'followFiveCommands' : 'goToProduction';
+  const story = context.isNew ? 'followInstallGuide' : 'goToProduction';
   await onNewCluster(context, (adopter, chrome) =>
     requireTypeScript(`e2e/adopt/${story}.ts`)[story](adopter, {
       chrome,
@@ -140,20 +152,10 @@ async function connectWithScript(context) {
   return { lines: changedLines(context.folder), picture };
 }
 
-/** Follows "Install by hand" and connect-a-namespace.md in an installed app. */
+/** Follows "Install only approval requests" and connect-a-namespace.md in an installed app. */
 async function addApprovals(context) {
   const { folder, command, isLatest } = context;
   const read = name => fs.readFileSync(join(folder, name), 'utf8');
-  const { resolutions } = require(inRoot('package.json'));
-  // A new app doesn't start without these, whatever plugins it has.
-  const pins = {
-    'better-sqlite3': resolutions['better-sqlite3'],
-    ...versionsFor(JSON.parse(read('packages/backend/package.json'))),
-  };
-  fs.writeFileSync(
-    join(folder, 'package.json'),
-    withResolutions(read('package.json'), pins),
-  );
   await step('installing the Backstage', () =>
     command(['yarn', 'install'], folder),
   );
@@ -161,8 +163,6 @@ async function addApprovals(context) {
   const lockfile = read('yarn.lock');
   const picture = inRoot('.agent-workloads/adopted-gate.png');
   await onNewCluster(context, async (adopter, chrome) => {
-    await command(['npx', 'tsx', 'scripts/release/main.ts', 'files']);
-    fs.cpSync(inRoot('dist/release'), folder, { recursive: true });
     await requireTypeScript('e2e/adopt/followGuide.ts').followGuide(
       fs.readFileSync(inRoot('docs/how-to/other-ways-to-install.md'), 'utf8'),
       adopter,
@@ -186,7 +186,6 @@ async function addApprovals(context) {
 
 async function test(options, temporary, signal) {
   const { 'create-app': createApp } = options;
-  const source = options.from ?? 'vendor';
   const folder = join(temporary, 'my-backstage');
   const settings = readSettings({
     AGENT_WORKLOADS_DATA_DIR: join(temporary, 'cluster'),
@@ -216,18 +215,7 @@ async function test(options, temporary, signal) {
     return run(program, args, { env, cwd, logFile, signal });
   };
   try {
-    if (options.from || options['by-hand'])
-      await step('packing', () => command(guided('npm run pack')));
-    const { from, config } = await step(`offering packages by ${source}`, () =>
-      SOURCES[source]({
-        folder: temporary,
-        port: PORTS.source,
-        supervisor,
-        command,
-        env,
-        signal,
-      }),
-    );
+    await step('packing', () => command(guided('npm run pack')));
     await step('making a Backstage', () =>
       command([
         ...['npx', '-y', `@backstage/create-app@${createApp}`],
@@ -237,6 +225,7 @@ async function test(options, temporary, signal) {
     const { version } = JSON.parse(
       fs.readFileSync(join(folder, 'backstage.json'), 'utf8'),
     );
+    fs.copyFileSync(inRoot('tarballs', INSTALLER), join(folder, INSTALLER));
     console.log(`This is Backstage ${version}.`);
     if (options.latest)
       await step('raising its packages', () =>
@@ -257,20 +246,16 @@ async function test(options, temporary, signal) {
         command(['yarn', 'install', '--mode=update-lockfile'], folder),
       );
     }
-    const configureSource = async () => {
-      for (const [key, value] of config)
-        await command(['yarn', 'config', 'set', '--json', key, value], folder);
-    };
-    if (!options.from) {
+    if (!options.example) {
       const context = {
         tools,
         settings,
         signal,
         isLatest: options.latest,
-        isNew: options['five-commands'],
+        isNew: options.new,
         keep: options.keep,
       };
-      const follow = options['by-hand'] ? addApprovals : connectWithScript;
+      const follow = options.approvals ? addApprovals : connectWithScript;
       return await follow({ ...context, folder, env, command });
     }
     await step('starting the cluster', async () => {
@@ -289,14 +274,12 @@ async function test(options, temporary, signal) {
       const add = guided(
         'node scripts/add-to-backstage.js ../my-backstage --example',
       );
-      const flags = source === 'vendor' ? [] : ['--from', from];
       // The guide has the clone beside the Backstage.
       const cwd = join(temporary, 'clone');
       fs.mkdirSync(cwd);
       fs.symlinkSync(inRoot('scripts'), join(cwd, 'scripts'));
-      const line = [...add, ...flags].join(' ');
+      const line = add.join(' ');
       await runInTerminal(line, { question: '(y/N)', answer: 'y', cwd, env });
-      await configureSource();
     });
     const lines = changedLines(folder);
     await step('yarn install', () => command(guided('yarn install'), folder));
@@ -325,18 +308,15 @@ async function test(options, temporary, signal) {
 async function main() {
   const { values } = parseArgs({
     options: {
-      from: { type: 'string' },
-      'five-commands': { type: 'boolean', default: false },
-      'by-hand': { type: 'boolean', default: false },
+      example: { type: 'boolean', default: false },
+      new: { type: 'boolean', default: false },
+      approvals: { type: 'boolean', default: false },
       latest: { type: 'boolean', default: false },
       locked: { type: 'boolean', default: false },
       'create-app': { type: 'string', default: '0.9.2' },
       keep: { type: 'boolean', default: false },
     },
   });
-  if (values.from && !SOURCES[values.from]) {
-    throw new Error(`--from is one of ${Object.keys(SOURCES).join(', ')}.`);
-  }
   const since = Date.now();
   const abort = new AbortController();
   const stop = () => abort.abort(new Error('Stopped.'));

@@ -24,7 +24,7 @@ spec:
     - { name: approve, suspend: {} }
 `;
 
-/** Follows the steps of connect-a-namespace.md after an installation by hand, and approves a suspended Workflow in a browser. */
+/** Follows the steps of connect-a-namespace.md after an installation for approval requests, and approves a suspended Workflow in a browser. */
 export async function connectNamespace(
   { folder, shell, whileRunning }: Adopter,
   options: { chrome: string; picture: string },

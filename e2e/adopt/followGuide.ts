@@ -63,13 +63,14 @@ export async function signInMember(
   return person;
 }
 
-/** Does what the code blocks of "Install by hand" say, in their order, and approves the request in a browser. */
+/** Does what the code blocks of "Install only approval requests" say, in their order, and approves the request in a browser. */
 export async function followGuide(
   guide: string,
-  { folder, shell, whileRunning }: Adopter,
+  { folder, shell, confirm, whileRunning }: Adopter,
   options: { chrome: string; picture: string },
 ): Promise<void> {
-  const [section = ''] = /^## Install by hand$[^]*?^## /m.exec(guide) ?? [];
+  const [section = ''] =
+    /^## Install only approval requests$[^]*?^## /m.exec(guide) ?? [];
   const blocks = [...section.matchAll(/```\w+\n([^]*?)```/g)].map(
     ([, text]) => text,
   );
@@ -82,17 +83,20 @@ export async function followGuide(
 
   await shell(next());
   await shell(next());
-  await shell(next());
-  edit('packages/backend/src/index.ts', 'backend.start()', `${next()}$&`);
   appendFileSync(join(folder, 'app-config.yaml'), next());
   appendFileSync(join(folder, 'app-config.local.yaml'), next());
   edit('app-config.yaml', 'pluginSources:', '$&\n      - agent-workloads');
+  const [add = '', install = ''] = next().split('\n');
+  await confirm(add);
+  await shell(install);
 
   await whileRunning(next(), ({ backend }) =>
     untilSetupPasses(backend, 'ready for approval requests'),
   );
 
-  const [, , addColleague] = readCodeBlocks('how-to/install.md', 'sh');
+  const addColleague = readCodeBlocks('how-to/install.md', 'sh').find(code =>
+    code.includes('org.yaml'),
+  );
   await shell(addColleague ?? assert.fail('install.md adds no user'));
   const { id, url } = await whileRunning(next(), async ({ backend }) => {
     await signInMember(backend, 'user:default/colleague');

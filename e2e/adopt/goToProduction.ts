@@ -12,6 +12,7 @@ import {
   assertReadOnly,
   inBrowser,
   launchReport,
+  NAMESPACE,
   PATIENCE,
   readCommands,
   readFailureLog,
@@ -19,8 +20,9 @@ import {
   seeRuns,
   START_REPORT_SERVER,
   type Options,
-} from './followFiveCommands';
+} from './followInstallGuide';
 import { untilSetupPasses, type Adopter, type Urls } from './followGuide';
+import { removeInstallation } from './removeInstallation';
 import {
   assertTeamsAreSeparate,
   connectOtherTeam,
@@ -77,7 +79,7 @@ async function untilHistoryHas(
   }).toPass(PATIENCE);
 }
 
-/** The clones of the guides come from a repository whose main branch is at the release. */
+/** The clone of the release's guide comes from a repository whose main branch is at the release. */
 export async function installRelease(adopter: Adopter, options: Options) {
   await adopter.shell(
     `git init --bare --initial-branch main ${ORIGIN}
@@ -87,19 +89,20 @@ export async function installRelease(adopter: Adopter, options: Options) {
 }
 
 /** Follows upgrade.md, which must keep a read-only installation read-only. */
-export async function upgrade(adopter: Adopter, { repository }: Options) {
+export async function upgrade(adopter: Adopter) {
   const { shell, confirm } = adopter;
-  await shell(`git -C ${repository} push $PWD/${ORIGIN} HEAD:refs/heads/main`);
+  await shell(`rm -rf ../agent-workloads ${ORIGIN}`);
   const [commands = ''] = readCodeBlocks('how-to/upgrade.md', 'sh');
-  const [pull, build, script, install, ...more] = commands.trim().split('\n');
-  assert(pull && build && script && install && more.length === 0);
-  await shell(pull);
-  await shell(build);
+  const [script, install, ...more] = commands.trim().split('\n');
+  assert(script && install && more.length === 0);
   expect(await confirm(script)).toContain('makes the guest an administrator');
   await shell(install);
   expect(await shell(script)).toContain('Nothing to change');
   await shell(
-    'kubectl diff --server-side -k ../agent-workloads/install/connected-only',
+    script.replace(
+      / \.$/,
+      ' --print install/connected-only | kubectl diff --server-side -f -',
+    ),
   );
   await assertReadOnly(adopter);
   expect(
@@ -109,12 +112,9 @@ export async function upgrade(adopter: Adopter, { repository }: Options) {
 
 /** Makes the connection writable, adds a second team, and leaves a run at its gate for production. */
 export async function useUpgradedLaptop(adopter: Adopter) {
-  const { connect, writable, addColleague, start } = readCommands(
-    ORIGIN,
-    'HEAD',
-  );
-  await adopter.confirm(writable);
-  await adopter.shell(addColleague);
+  const { connect, find, start } = readCommands(ORIGIN, 'HEAD');
+  await adopter.confirm(find('--approvers'));
+  await adopter.shell(find('org.yaml'));
   await adopter.shell(START_REPORT_SERVER);
   await connectOtherTeam(adopter, connect);
   return adopter.whileRunning(`${WITH_SERVICE} ${start}`, async urls => {
@@ -243,16 +243,17 @@ export async function startLaptopAgain(
   }).finally(() => writeFileSync(file, secrets));
 }
 
-/** Takes a team from the five commands of a release to production, as the guides describe it. */
+/** Takes a team from the installation of a release to production and to the removal, as the guides describe it. */
 export async function goToProduction(
   adopter: Adopter,
   options: Options,
 ): Promise<void> {
   await installRelease(adopter, options);
-  await upgrade(adopter, options);
+  await upgrade(adopter);
   const report = await useUpgradedLaptop(adopter);
   await runBackup(adopter, 'backup-thursday', 'Failed');
   await deployBackstage(adopter);
   await useProduction(adopter, options, report);
   await startLaptopAgain(adopter, options, report);
+  await removeInstallation(adopter, NAMESPACE);
 }

@@ -14,7 +14,7 @@ import {
   PATIENCE,
   PLACE,
   runBackup,
-} from './followFiveCommands';
+} from './followInstallGuide';
 import { signInMember, type Adopter, type Urls } from './followGuide';
 
 export const OTHER_NAMESPACE = 'team-sales';

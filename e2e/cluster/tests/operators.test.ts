@@ -215,7 +215,7 @@ it('names the role that Retry needs, and then resets a run as argo retry does', 
   const ref = await untilFailed('release');
   await untilFailed('twin');
   await expect(client.retryRun(ref, { attempt: 1 })).rejects.toThrow(
-    `kubectl apply -n ${team.name} -f install/connected-retry.yaml`,
+    `--connect ${team.name} --retry`,
   );
   expect(JSON.stringify(await client.getSetup())).toContain(
     `kubectl -n ${team.name} create rolebinding agent-workloads-portal-retry`,

@@ -199,9 +199,7 @@ describe('without the role for retries', () => {
     const run = await launch('job', 'staging');
     expect(await untilEnded(run)).toMatchObject({ phase: 'Failed' });
     const { client } = people.rita;
-    expect((await client.previewRetry(run.ref)).refusal).toContain(
-      'connected-retry.yaml',
-    );
+    expect((await client.previewRetry(run.ref)).refusal).toContain('--retry');
     await expect(client.retryRun(run.ref, { attempt: 1 })).rejects.toThrow(
       "Retries aren't enabled",
     );

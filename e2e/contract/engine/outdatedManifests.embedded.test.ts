@@ -12,7 +12,7 @@ const CRD =
   '/apis/apiextensions.k8s.io/v1/customresourcedefinitions/agentworkloads.agent-workloads.io';
 const WAIT = { timeout: 30_000 };
 const GRACE = { token: 'user:default/grace' };
-const COMMAND = 'kubectl apply --server-side -k install';
+const COMMAND = 'npx file:./agent-workloads-installer-';
 
 let target: PortalTarget;
 

@@ -65,7 +65,7 @@ test('connects a namespace read-only, with the config of the guide', () => {
 });
 
 test('the guide quotes the config that the installer writes', () => {
-  const [guide] = /^## Install by hand$[^]*?^## /m.exec(
+  const [guide] = /^## Install only approval requests$[^]*?^## /m.exec(
     fs.readFileSync(inRoot('docs/how-to/other-ways-to-install.md'), 'utf8'),
   );
   assert.deepEqual(

@@ -1,11 +1,6 @@
 /** Decides which of a cluster's objects go with the installation. */
 import { findManager } from '../cluster/compareObjects';
-import {
-  ACCOUNT,
-  PROVISIONER,
-  SYSTEM_NAMESPACE,
-  TOKEN_SECRET,
-} from '../cluster/identity';
+import { ACCOUNT, PROVISIONER, SYSTEM_NAMESPACE } from '../cluster/identity';
 import type { KubeObject, Subject } from '../cluster/Kubectl';
 import { hasSubject } from '../cluster/planInstallation';
 import { formatObject } from '../cluster/planUpgrade';
@@ -76,8 +71,12 @@ export function sortObjects({
     others.length === 0 ? binding : [],
   );
   const staying = bindings.filter(binding => !gone.includes(binding));
+  // Kubernetes deletes an account's tokens with it.
   const content = systemContent.filter(
-    ({ metadata }) => metadata.name !== TOKEN_SECRET,
+    ({ metadata }) =>
+      !ACCOUNTS.includes(
+        metadata.annotations?.['kubernetes.io/service-account.name'] ?? '',
+      ),
   );
 
   const findUse = (object: KubeObject): string | undefined => {

@@ -33,7 +33,11 @@ export const MANIFESTS = [
   ),
   {
     kind: 'Secret',
-    metadata: { name: `${PORTAL}-token`, namespace: SYSTEM },
+    metadata: {
+      name: `${PORTAL}-token`,
+      namespace: SYSTEM,
+      annotations: { 'kubernetes.io/service-account.name': PORTAL },
+    },
     data: { token: btoa(TOKEN) },
   },
 ];

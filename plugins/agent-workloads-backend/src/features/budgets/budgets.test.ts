@@ -427,7 +427,7 @@ it('says how to get the approvals pipeline, and no budget holds the request ther
   const { getHold, addApprovals, spend, check, listRequests } =
     await startUsedUp({ hasApprovals: false });
   expect(getHold('run')).toContain(
-    'kubectl apply -n demo -f examples/approvals/pipeline.yaml',
+    '--print examples/approvals/pipeline.yaml | kubectl apply -n demo -f -',
   );
   addApprovals({
     [ANNOTATIONS.budget]: '{"monthUsd":1}',

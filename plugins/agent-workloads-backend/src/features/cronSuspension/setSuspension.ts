@@ -8,6 +8,7 @@ import { authorizeCronRun, toRepairTarget } from '../retry';
 import { findSuspensionRefusal } from './findSuspensionRefusal';
 import type { CronSuspensionServices } from './services';
 import { buildSuspenderManager } from './suspender';
+import { formatUpgradeCommand } from '../../core/runtime/installerCommands';
 
 /** Does what `argo cron suspend` or `argo cron resume` does. */
 export async function setSuspension(
@@ -66,7 +67,7 @@ function explainRefusal(
   return error instanceof ForwardedError &&
     /cannot patch resource/.test(error.message)
     ? new ConflictError(
-        `The backend may not change this CronWorkflow. An administrator can allow it with kubectl apply --server-side -k install, and kubectl apply -n ${namespace} -f install/connected-namespace.yaml`,
+        `The backend may not change this CronWorkflow. An administrator can allow it with ${formatUpgradeCommand()} --connect ${namespace}`,
         error,
       )
     : error;

@@ -42,6 +42,7 @@ import { toAskedApproval } from './toApprovalView';
 import { assertBelowLimit, isAbandoned } from './openRequestLimit';
 import { getWebhookTarget } from './WebhookDispatcher';
 import { formatServiceCaller } from './answers';
+import { formatApplyCommand } from '../../core/runtime/installerCommands';
 
 /** An API call, with its caller and target namespace. */
 interface ApprovalCall {
@@ -379,7 +380,7 @@ async function getPipeline(
   const pipeline = store.templates.get({ namespace, name });
   if (!pipeline)
     throw new InputError(
-      `There is no pipeline ${name} in the namespace ${namespace} of the cluster "${cluster}". Check ${CONFIG_KEY}, or run: kubectl apply -n ${namespace} -f examples/approvals/pipeline.yaml`,
+      `There is no pipeline ${name} in the namespace ${namespace} of the cluster "${cluster}". Check ${CONFIG_KEY}, or run: ${formatApplyCommand('examples/approvals/pipeline.yaml', namespace)}`,
     );
   return pipeline;
 }

@@ -10,6 +10,8 @@ interface Options {
   apiFetch: ApiServerFetch;
   /** The command in the suggested repairs. */
   kubectl: string;
+  /** The command that installs or updates the manifests. Default: the one for a checkout. */
+  upgradeCommand?: string;
   /** Empty means all. */
   namespaces: readonly string[];
   /** The connected namespaces. They have another role, so they aren't among `namespaces`. */
@@ -58,7 +60,9 @@ export async function checkCluster(options: Options): Promise<ClusterCheck> {
   const namespaces = onlyConnected
     ? []
     : await chooseNamespaces(apiFetch, options.namespaces, contextNamespace);
-  const context = { ...options, user, namespaces };
+  const { upgradeCommand = `${kubectl} apply --server-side -k install` } =
+    options;
+  const context = { ...options, user, namespaces, upgradeCommand };
   const problems: SetupProblem[] = [];
   for (const check of [checkCrds, checkRbac, checkAdmission])
     if (problems.every(({ isOptional }) => isOptional))

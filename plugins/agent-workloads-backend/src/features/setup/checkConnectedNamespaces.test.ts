@@ -123,7 +123,9 @@ it("names a role that can't read CronWorkflows only with showAllRuns", async () 
     {
       what: 'demo: Permissions',
       healthy: false,
-      cure: expect.arrayContaining(['kubectl apply --server-side -k install']),
+      cure: expect.arrayContaining([
+        expect.stringMatching(/^npx file:\S+ \.$/),
+      ]),
     },
   ]);
 });
@@ -229,7 +231,7 @@ describe('with operators', () => {
       {
         reason: expect.stringContaining('cronworkflows.argoproj.io/finalizers'),
         cure: expect.arrayContaining([
-          'kubectl apply --server-side -k install',
+          expect.stringMatching(/^npx file:\S+ \.$/),
         ]),
       },
     ]);

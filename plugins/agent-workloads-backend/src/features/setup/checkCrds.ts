@@ -10,6 +10,7 @@ import { formatGaps } from '../../core/kube/manifests/ManifestCheck';
 export async function checkCrds(options: {
   apiFetch: ApiServerFetch;
   kubectl: string;
+  upgradeCommand: string;
 }): Promise<SetupProblem[]> {
   const { apiFetch, kubectl } = options;
   const argo = await apiFetch('GET', '/apis/argoproj.io/v1alpha1');
@@ -35,7 +36,7 @@ export async function checkCrds(options: {
     if (gaps.length > 0)
       problems.push({
         what: `The CRDs are missing, or older than this backend. The cluster lacks ${formatGaps(gaps)}.`,
-        cure: [`${kubectl} apply --server-side -k install`],
+        cure: [options.upgradeCommand],
       });
   } catch (error) {
     problems.push({

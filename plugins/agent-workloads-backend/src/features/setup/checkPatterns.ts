@@ -25,6 +25,7 @@ import { checkRollbacks } from './checkRollbacks';
 import { checkStartLocks } from './checkStartLocks';
 import { checkPatternLeftovers, checkWriteAccess } from './checkReadOnly';
 import { describeFailedWatch } from './checkWatches';
+import { formatApplyCommand } from '../../core/runtime/installerCommands';
 
 /** The newest namespaces are those that somebody is setting up. */
 const MAX_NAMESPACES = 20;
@@ -49,7 +50,7 @@ export async function checkPatterns(context: Context): Promise<SetupLine[]> {
         what,
         healthy: false,
         reason: `${status.problem.message}. Patterns need the ClusterRole agent-workloads-portal-patterns, bound to ${user}`,
-        cure: ['kubectl apply -f install/connected-patterns.yaml'],
+        cure: [formatApplyCommand('install/connected-patterns.yaml')],
       },
     ];
   if (status.problem)

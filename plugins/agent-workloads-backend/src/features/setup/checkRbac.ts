@@ -12,6 +12,7 @@ import {
 } from '../../core/kube/manifests/permissions';
 import { PORTAL_RIGHTS } from '../../core/kube/manifests/rights.generated';
 import { omitGranted } from './omitGranted';
+import { formatUpgradeCommand } from '../../core/runtime/installerCommands';
 
 const SYSTEM_NAMESPACE = 'agent-workloads-system';
 
@@ -35,6 +36,7 @@ export async function chooseNamespaces(
 export async function checkRbac(options: {
   apiFetch: ApiServerFetch;
   kubectl: string;
+  upgradeCommand: string;
   user: string;
   namespaces: readonly string[];
   onlyConnected?: boolean;
@@ -89,9 +91,7 @@ export async function checkRbac(options: {
           : `${user} lacks permissions ${where}: ${missing
               .map(formatPermission)
               .join(', ')}.`,
-        cure: hasNone
-          ? [cure]
-          : [`${kubectl} apply --server-side -k install`, cure],
+        cure: hasNone ? [cure] : [options.upgradeCommand, cure],
       });
   }
   return problems;
@@ -119,7 +119,7 @@ export async function checkConnectedRbac(
     {
       what: `${user} ${lacks}. Install the ClusterRole ${role}, and bind it in the namespace`,
       cure: [
-        'kubectl apply --server-side -k install',
+        formatUpgradeCommand(),
         `kubectl -n ${namespace} create rolebinding ${role} --clusterrole=${role} ${formatSubjectFlag(
           user,
         )}`,

@@ -61,6 +61,7 @@ import { checkSchedules } from './checkSchedules';
 import { checkSkippedRuns } from './checkSkippedRuns';
 import { checkWatches } from './checkWatches';
 import { isApprovalsOnly, readUsage, type Usage } from './readUsage';
+import { formatUpgradeCommand } from '../../core/runtime/installerCommands';
 
 /** Many permission policies deny what they don't know. */
 const NO_PERMISSION: SetupLine = {
@@ -238,6 +239,7 @@ async function checkConnection(
     const { problems, user = 'The backend' } = await checkCluster({
       apiFetch,
       kubectl: 'kubectl',
+      upgradeCommand: formatUpgradeCommand(),
       skipEnvironments: true,
       namespaces: watchesAll ? [] : namespaces.slice(0, MAX_ENVIRONMENTS),
       connected: [...connections.keys()].filter(name => {

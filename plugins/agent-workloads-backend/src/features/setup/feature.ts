@@ -1,8 +1,7 @@
-import { readFileSync } from 'node:fs';
-import { resolvePackagePath } from '@backstage/backend-plugin-api';
 import type { SetupServices } from './services';
 import type { ExtensionRegistry } from '../../core/wiring/ExtensionRegistry';
 import { createSetupCheck } from './createSetupCheck';
+import { readVersion } from '../../core/runtime/installerCommands';
 
 /** Reports what does not work, and how to fix it. */
 export function initSetup(
@@ -23,12 +22,4 @@ export function initSetup(
       })),
     );
   });
-}
-
-function readVersion(): string {
-  const file = resolvePackagePath(
-    '@agent-workloads/backstage-plugin-agent-workloads-backend',
-    'package.json',
-  );
-  return JSON.parse(readFileSync(file, 'utf8')).version;
 }

@@ -82,7 +82,7 @@ it.each<[string, (json: string) => string, string]>([
     const { cluster, check, start } = aCheck();
     cluster.schema = aServedSchema(edit);
     await start();
-    expect(check.problem).toContain('kubectl apply --server-side -k install');
+    expect(check.problem).toContain('npx file:./agent-workloads-installer-');
     await expect(check.guard(WRITE)).rejects.toMatchObject({
       name: 'ServiceUnavailableError',
       message: expect.stringContaining(gap),

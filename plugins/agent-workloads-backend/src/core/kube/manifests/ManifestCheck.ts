@@ -8,6 +8,7 @@ import type { KubeRequest } from '../KubeHttp';
 import { listRoleGaps } from './listRoleGaps';
 import { listSchemaGaps, type SchemaGap } from './listSchemaGaps';
 import { toStrictStop } from './toStrictStop';
+import { formatUpgradeCommand } from '../../runtime/installerCommands';
 
 interface Options {
   cluster: string;
@@ -23,7 +24,6 @@ interface Scope {
   onRecovered(): void;
 }
 
-const APPLY_COMMAND = 'kubectl apply --server-side -k install';
 const RETRY_MS = 10_000;
 const RECHECK_MS = 60_000;
 /** Leases hold the leader and the emergency stops. */
@@ -107,7 +107,7 @@ export class ManifestCheck {
       this.#isKnown = true;
       this.#problem =
         gaps.length > 0
-          ? `The CRDs or roles in the cluster "${cluster}" are older than the backend, so you can only view and stop runs there. An administrator must update them with ${APPLY_COMMAND}, or with the variant that is installed. They lack ${formatGaps(gaps)}`
+          ? `The CRDs or roles in the cluster "${cluster}" are older than the backend, so you can only view and stop runs there. An administrator must update them by running ${formatUpgradeCommand()} in Backstage's folder, or by applying the installed variant again. They lack ${formatGaps(gaps)}`
           : undefined;
     } catch (error) {
       // A failed check changes nothing about a cluster that is known.

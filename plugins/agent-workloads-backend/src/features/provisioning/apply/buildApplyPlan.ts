@@ -25,6 +25,7 @@ import { tryKubeCall } from './kubeFailures';
 import { readSecretPlan, getNamespaceSecrets } from './secretValues';
 import { indexTemplates, withTemplate } from './templateAttribution';
 import type { ManifestAuthor, ApplyItem, ApplyPlan } from './ApplyPlan';
+import { formatApplyCommand } from '../../../core/runtime/installerCommands';
 
 const MAX_REPORTED_PROBLEMS = 20;
 
@@ -149,7 +150,7 @@ async function checkRoleExists(
   return [
     {
       path: `${path}.roleRef`,
-      message: `needs the ClusterRole ${name}, which does not exist in the cluster. An administrator must apply install/ first (kubectl apply --server-side -k install)`,
+      message: `needs the ClusterRole ${name}, which does not exist in the cluster. An administrator must apply install/ first (${formatApplyCommand('install')})`,
     },
   ];
 }

@@ -19,6 +19,7 @@ import { hasErrorName } from '../../../core/runtime/hasErrorName';
 import type { WorkflowKey } from '../../../core/storage/RepairStore';
 import type { RepairServices } from '../services';
 import { createExternalWorkload, getPipelineName } from '../../externalRuns';
+import { formatUpgradeCommand } from '../../../core/runtime/installerCommands';
 
 const SUFFIX_LENGTH = 8;
 /** Argo puts a Workflow's name into a label. */
@@ -175,7 +176,7 @@ function explainRefusal(error: unknown, namespace: string): unknown {
   return error instanceof ForwardedError &&
     /cannot (create|update) resource|blockOwnerDeletion/.test(error.message)
     ? new ConflictError(
-        `The backend may not write this Workflow. An administrator can allow it with kubectl apply --server-side -k install, and kubectl apply -n ${namespace} -f install/connected-namespace.yaml`,
+        `The backend may not write this Workflow. An administrator can allow it with ${formatUpgradeCommand()} --connect ${namespace}`,
         error,
       )
     : error;

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { chromium, expect, type Page } from '@playwright/test';
 import { hasEnded, isWaiting, Person } from '../Person';
 import { findCodeBlocks } from '../readCodeBlocks';
+import { removeInstallation } from './removeInstallation';
 import { signInMember, untilSetupPasses, type Adopter } from './followGuide';
 
 export const NAMESPACE = 'team-platform';
@@ -29,30 +30,25 @@ export function readCommands(repository: string, commit: string) {
     ['show', `${commit}:docs/how-to/install.md`],
     { cwd: __dirname, encoding: 'utf8' },
   );
-  const [
-    first = '',
-    writable = '',
-    addColleague = '',
-    asLauncher = '',
-    asApprover = '',
-  ] = findCodeBlocks(guide, 'sh').map(code =>
+  const blocks = findCodeBlocks(guide, 'sh').map(code =>
     code
       .replace('REPOSITORY_URL', repository)
       .replace(/group:default\/[\w-]+/g, 'group:default/guests')
       .trim(),
   );
-  const [clone, build, connect, install, start, ...more] = first.split('\n');
-  assert(clone && build && connect && install && start && more.length === 0);
+  const find = (text: string) =>
+    blocks.find(code => code.includes(text)) ??
+    assert.fail(`install.md has no command with ${text}`);
+  // 0.8.0 is cloned and built first.
+  const lines = find('--owner').split(/\n| && /);
+  const [connect, install, start] = lines.splice(-3);
+  assert(connect && install && start);
   return {
-    clone,
-    build,
+    preparation: lines,
     connect,
     install,
     start,
-    writable,
-    addColleague,
-    asLauncher,
-    asApprover,
+    find,
   };
 }
 
@@ -146,7 +142,7 @@ export async function approve(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: 'Approve', exact: true }).click();
 }
 
-/** Runs the five commands, until a browser shows a failed run's log. */
+/** Installs and starts, until a browser shows a failed run's log. */
 export async function seeRuns(
   adopter: Adopter,
   commands: ReturnType<typeof readCommands>,
@@ -156,8 +152,7 @@ export async function seeRuns(
   await addTeamNamespace(adopter, NAMESPACE);
   await runBackup(adopter, 'backup-monday', 'Succeeded');
 
-  await shell(commands.clone);
-  await shell(commands.build);
+  for (const command of commands.preparation) await shell(command);
   await confirm(commands.connect);
   await shell(commands.install);
   expect(await shell(commands.connect)).toContain('Nothing to change');
@@ -178,8 +173,8 @@ export async function seeRuns(
   });
 }
 
-/** Follows install.md: five commands for a read-only connection, and one more to launch, approve and retry. */
-export async function followFiveCommands(
+/** Follows install.md from a read-only connection to a retried run, and then uninstalls while a run waits. */
+export async function followInstallGuide(
   adopter: Adopter,
   options: Options,
 ): Promise<void> {
@@ -187,10 +182,10 @@ export async function followFiveCommands(
   const commands = readCommands(options.repository, 'HEAD');
   await seeRuns(adopter, commands, options);
 
-  await confirm(commands.writable);
-  await shell(commands.addColleague);
+  await confirm(commands.find('--approvers'));
+  await shell(commands.find('org.yaml'));
   const { launcher, run, gate } = await whileRunning(
-    commands.asLauncher,
+    commands.find('user:default/colleague'),
     async ({ backend }) => {
       const colleague = await signInMember(backend, 'user:default/colleague');
       await untilSetupPasses(backend, NAMESPACE, { strict: true });
@@ -202,14 +197,18 @@ export async function followFiveCommands(
   );
 
   // The launcher's token outlives the restart, because the database does.
-  await whileRunning(commands.asApprover, async urls => {
+  await whileRunning(commands.find('user:default/guest'), async urls => {
     await untilSetupPasses(urls.backend, NAMESPACE, { strict: true });
     const approver = await Person.signIn(urls.backend, '', 'guest');
     const notifications = await approver.ask('/notifications/notifications');
     expect(await notifications.text()).toContain('backup');
 
-    const inbox = `${urls.pages}/agent-workloads/approvals`;
-    await inBrowser(options, 'gate', inbox, async page => {
+    await inBrowser(options, 'gate', urls.pages, async page => {
+      await page
+        .getByRole('navigation', { name: 'sidebar nav' })
+        .getByRole('link', { name: 'Approvals' })
+        .filter({ hasText: '1' })
+        .click();
       await approve(page, run.name);
       expect((await launcher.until(run, hasEnded)).phase).toBe('Failed');
     });
@@ -223,5 +222,9 @@ export async function followFiveCommands(
     await launcher.client.retryRun(run, { attempt: 1 });
     await approver.decide(run, { decision: 'approve' });
     await launcher.until(run, ({ phase }) => phase === 'Completed');
+    await launchReport(launcher);
   });
+  expect(await removeInstallation(adopter, NAMESPACE)).toMatch(
+    /wait at a gate: \S+sales-report/,
+  );
 }
