@@ -1,4 +1,4 @@
-# Optional. Lets the provisioner of install.yaml create namespaces for the "Argo namespace" form. It can write in one
+# Optional. Lets the provisioner of install/base create namespaces for the "Argo namespace" form. It can write in one
 # only while that has the label agent-workloads.io/being-created, which it can set only when it creates the namespace.
 # Guide: docs/how-to/create-argo-namespaces.md.
 #   kubectl apply -f argo-namespaces.yaml

@@ -1,4 +1,4 @@
-# What the shipped account keeps when `scripts/add-to-backstage.js --service-account` gives its roles to another account.
+# What the shipped account keeps when the installer's `--service-account` gives its roles to another account.
 # A laptop that still has its token can then tell that a deployed backend manages the cluster, and do nothing else.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

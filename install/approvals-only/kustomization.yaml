@@ -1,5 +1,5 @@
 # Installs ../approvals without what only agents need: the service account that creates namespaces, and the roles for
-# S3 buckets and kubectl users. Releases ship it as approvals.yaml. Guide: docs/how-to/other-ways-to-install.md.
+# S3 buckets and kubectl users. Guide: docs/how-to/other-ways-to-install.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,5 +1,5 @@
 # A token that doesn't expire, for a Backstage outside the cluster. Deleting this Secret revokes it.
-# approvals.yaml always includes it.
+# This folder always includes it.
 apiVersion: v1
 kind: Secret
 type: kubernetes.io/service-account-token

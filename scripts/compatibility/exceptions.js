@@ -6,6 +6,13 @@
  */
 const EXCEPTIONS = [
   {
+    upgradeStep: 'the-installer',
+    changes: [
+      'The product no longer has scripts/add-to-backstage.js --from',
+      'The product no longer has scripts/release-branch.js',
+    ],
+  },
+  {
     upgradeStep: 'copies-and-links-from-before-080',
     changes: [
       'output of the action agent-workload:pipeline:values no longer has warnings',

@@ -7,6 +7,8 @@ const PRODUCT =
 /** This page leaves out the prefix of its names. */
 const ANNOTATIONS = 'docs/reference/annotations.md';
 
+const INSTALLER_OPTIONS = 'packages/installer/src/options.ts';
+
 const WORDS = new RegExp(
   [
     'agent-workloads\\.io/[a-z][-a-z]*\\b', // labels and annotations
@@ -27,7 +29,13 @@ const annotationsOf = files =>
 /** Finds the commands, and the options in their help. */
 function commandsOf(files) {
   const { scripts = {} } = JSON.parse(files.get('package.json'));
-  const programs = [...files].filter(([path]) => /\.(js|sh)$/.test(path));
+  const programs = [...files]
+    // That script runs the installer.
+    .map(([path, text]) => [
+      path === INSTALLER_OPTIONS ? 'scripts/add-to-backstage.js' : path,
+      text,
+    ])
+    .filter(([path]) => /\.(js|sh)$/.test(path));
   return [
     ...Object.keys(scripts).map(name =>
       ['start', 'test'].includes(name) ? `npm ${name}` : `npm run ${name}`,

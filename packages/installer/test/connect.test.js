@@ -1083,6 +1083,14 @@ test('prints a manifest, and suggests the nearest for a wrong name', () => {
   assertRefused('--print ../package.json', /has no manifest/);
 });
 
+test('the guide quotes its help', () => {
+  assert.ok(
+    fs
+      .readFileSync(inRoot('docs/how-to/add-to-backstage.md'), 'utf8')
+      .includes(`\n${run('--help').screen}\`\`\``),
+  );
+});
+
 test('has every manifest that a guide tells it to print', () => {
   const paths = fs
     .globSync(inRoot('{docs/**,.}/*.md'))

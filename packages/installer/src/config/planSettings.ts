@@ -27,7 +27,7 @@ function readSetting(
   const value = agentWorkloads?.[section] ?? undefined;
   if ($include || agentWorkloads?.$include || Object(value).$include)
     throw new Error(
-      `${file} takes its config, agentWorkloads or its ${section} from somewhere else, so set that by hand. See docs/how-to/other-ways-to-install.md#3-configure-them.`,
+      `${file} takes its config, agentWorkloads or its ${section} from somewhere else, so set that by hand. See docs/how-to/other-ways-to-install.md#2-add-the-config.`,
     );
   return key ? Object(value)[key] : value;
 }
