@@ -1,5 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
+// eslint-disable-next-line @backstage/no-forbidden-package-imports -- the backend's tests list its operations in the same way
 import { listOperations } from '@agent-workloads/backstage-plugin-agent-workloads-backend/src/schema/__testUtils__/listOperations';
 import { signIn } from '../../Person';
 

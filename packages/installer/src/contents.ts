@@ -15,6 +15,7 @@ export interface Contents {
 
 /** The program is one file in the package's `bin`. */
 export const inPackage = (...path: string[]): string =>
+  // eslint-disable-next-line no-restricted-syntax -- the bundle stays in its package
   join(__dirname, '..', ...path);
 
 export const readContents = (): Contents =>

@@ -8,6 +8,7 @@ import {
   rememberedUser,
   rememberUser,
 } from './developmentUsers';
+import { SlowSignInNotice } from './SlowSignInNotice';
 import { SignInFailed } from './SignInFailed';
 import { UserChoice } from './UserChoice';
 import { withForgetting } from './withForgetting';
@@ -27,15 +28,18 @@ export const DevelopmentSignInPage = (props: SignInPageProps) => {
     return <UserChoice users={DEVELOPMENT_USERS} onChoose={choose} />;
   }
   return (
-    <ProxiedSignInPage
-      provider="development"
-      headers={{ 'x-development-user': user.ref }}
-      onSignInSuccess={identity =>
-        props.onSignInSuccess(withForgetting(identity))
-      }
-      ErrorComponent={({ error }) => (
-        <SignInFailed user={user} error={error} onChooseAgain={chooseAgain} />
-      )}
-    />
+    <>
+      <SlowSignInNotice />
+      <ProxiedSignInPage
+        provider="development"
+        headers={{ 'x-development-user': user.ref }}
+        onSignInSuccess={identity =>
+          props.onSignInSuccess(withForgetting(identity))
+        }
+        ErrorComponent={({ error }) => (
+          <SignInFailed user={user} error={error} onChooseAgain={chooseAgain} />
+        )}
+      />
+    </>
   );
 };

@@ -27,12 +27,13 @@ function getStartCommand(app: AppFolder): string {
     : 'yarn start';
 }
 
-const describeNotifications = (app: AppFolder): string =>
-  app
+function describeNotifications(app: AppFolder): string {
+  return app
     .read(BACKEND_PACKAGE)
     .includes('"@backstage/plugin-notifications-backend"')
     ? ''
     : 'This Backstage has no notifications plugin, so nobody hears of gates and failures. See docs/how-to/notifications.md.\n';
+}
 
 /** The first value of a key under `app`. A config that can't be read has been reported by then. */
 function readAppSetting(app: AppFolder, key: 'baseUrl' | 'packages'): unknown {

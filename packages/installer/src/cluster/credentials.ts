@@ -30,8 +30,11 @@ export function findTokenProblem(
 
 export function readCredentials(kubectl: Kubectl, prefix: string): Variables {
   kubectl.run("get the backend's token", [
-    ...['wait', `secret/${SECRET}`, `--namespace=${NAMESPACE}`],
-    ...['--for=jsonpath={.data.token}', '--timeout=60s'],
+    'wait',
+    `secret/${SECRET}`,
+    `--namespace=${NAMESPACE}`,
+    '--for=jsonpath={.data.token}',
+    '--timeout=60s',
   ]);
   const { token = '', 'ca.crt': clusterCa } =
     kubectl.get('secret', SECRET, NAMESPACE)?.data ?? {};

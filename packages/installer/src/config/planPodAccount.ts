@@ -16,8 +16,12 @@ import type { Kubectl, Subject } from '../cluster/Kubectl';
 
 const CLUSTERS = ['agentWorkloads', 'clusters'];
 const CREDENTIALS = [
-  ...['url', 'caData', 'serviceAccountToken', 'skipTLSVerify'],
-  ...['kubeconfig', 'context'],
+  'url',
+  'caData',
+  'serviceAccountToken',
+  'skipTLSVerify',
+  'kubeconfig',
+  'context',
 ];
 
 export const usesPodAccount = (app: AppFolder, name: string): boolean =>

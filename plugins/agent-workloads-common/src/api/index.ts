@@ -171,7 +171,7 @@ export type GateView = Schemas['Gate'];
  * @public
  */
 export type GateDossier = Schemas['GateDossier'];
-/** @public */
+/** What an approval of a gate would run, in numbers. @public */
 export type ActionTotals = Schemas['ActionTotals'];
 /** The waiting gates of a workload, for a list. @public */
 export type GatePreview = Schemas['GatePreview'];

@@ -73,10 +73,17 @@ export const ControlDialog = (props: {
   const attempts = useSubmitAttempts<HTMLDivElement>();
   // If a try with an unknown outcome has started an attempt, the next try must not act on that one.
   const unsettled = useRef<WorkloadDetail>();
+  const [firstAttempt] = useState(displayed?.attempt);
+  const [isSending, setSending] = useState(false);
+  // The user's choice was about the attempt that they saw.
+  const isOvertaken =
+    displayed?.attempt !== firstAttempt && !isSending && !unsettled.current;
   // The user can correct what the backend refused, and send it again.
-  const isOpen = outcomes.every(
-    each => displayed && ['error', 'warning'].includes(each.severity),
-  );
+  const isOpen =
+    !isOvertaken &&
+    outcomes.every(
+      each => displayed && ['error', 'warning'].includes(each.severity),
+    );
 
   const getId = findNeededIds(runs);
   const getName = (run: WorkloadSummary) =>
@@ -120,11 +127,13 @@ export const ControlDialog = (props: {
       return;
     }
     setOutcomes([]);
+    setSending(true);
     const results: Outcome[] = [];
     for (const run of runs) {
       results.push(await applyToRun(run));
       setOutcomes([...results]);
     }
+    setSending(false);
     control.invalidate();
     if (!results.every(({ severity }) => severity === 'success')) return;
     props.onDone?.();
@@ -166,6 +175,11 @@ export const ControlDialog = (props: {
       onConfirm={handleConfirm}
       onClose={onClose}
     >
+      {isOvertaken && (
+        <Notice severity="info">
+          {t('control.overtaken', { attempt: String(displayed?.attempt) })}
+        </Notice>
+      )}
       {isOpen && [...effects].map(key => <div key={key}>{t(key)}</div>)}
       {isOpen && <LossWarnings action={action} runs={runs} getName={getName} />}
       {isOpen &&

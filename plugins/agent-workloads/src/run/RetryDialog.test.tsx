@@ -1,4 +1,4 @@
-import { screen, waitFor, within } from '@testing-library/react';
+import { act, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import type {
   RetryPreview,
@@ -94,6 +94,22 @@ it('warns that logs are cut, and offers those of all failed steps', async () => 
   expect(dialog.getByText(/last 200 lines/)).toHaveTextContent(
     /last 200 lines .*Download the log of testDownload the log of lint$/,
   );
+});
+
+it('no longer offers Run again once somebody else has started an attempt', async () => {
+  const { api, signals } = await renderFailedRun();
+  await userEvent.click(
+    await screen.findByRole('button', { name: 'Run again' }),
+  );
+  const dialog = within(await screen.findByRole('dialog'));
+  await dialog.findByRole('button', { name: 'Run again' });
+  const [run] = (await api.listWorkloads({})).items;
+  if (!run) throw new Error('There is no run');
+  const shown = await api.getWorkload(run);
+  jest.spyOn(api, 'getWorkload').mockResolvedValue({ ...shown, attempt: 2 });
+  act(() => signals.send({ uid: run.uid }));
+  expect(await dialog.findByText(/^Attempt 2 has started since/)).toBeVisible();
+  expect(dialog.queryByRole('button', { name: 'Run again' })).toBeNull();
 });
 
 it('leads from a refusal to Run again', async () => {

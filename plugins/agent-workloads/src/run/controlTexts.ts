@@ -122,6 +122,8 @@ export const controlMessages = {
     approval: 'The retry waits for approval before any step runs.',
     noApprover: 'This retry may never get its approvals',
   },
+  overtaken:
+    'Attempt {{attempt}} has started since you opened this dialog. Close it, and look at that attempt first.',
   endsFirst:
     'Attempt {{attempt}} will be stopped first, because its gate can’t be approved.',
   unclear:

@@ -67,6 +67,8 @@ export const PeoplePicker = (props: {
       // The catalog has filtered them.
       filterOptions={all => all}
       filterSelectedOptions
+      // Enter then selects the only match.
+      autoHighlight={Boolean(text) && options.length === 1}
       loading={people.data === undefined}
       loadingText={t('common.loading')}
       noOptionsText={t('list.filter.noValues')}
