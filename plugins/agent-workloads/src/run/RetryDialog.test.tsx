@@ -26,8 +26,9 @@ async function renderFailedRun(
   Object.assign(outsideRun.attempt, {
     failures: [{ effect: 'EndedRun', nodeIds }],
   });
-  await renderPages(`${OUTSIDE_RUN}/overview`, { outsideRun });
+  const page = await renderPages(`${OUTSIDE_RUN}/overview`, { outsideRun });
   await screen.findByRole('button', { name: 'More actions' });
+  return { ...page, run: outsideRun.workload };
 }
 
 async function openDialog(preview: Partial<RetryPreview>) {
@@ -97,16 +98,13 @@ it('warns that logs are cut, and offers those of all failed steps', async () => 
 });
 
 it('no longer offers Run again once somebody else has started an attempt', async () => {
-  const { api, signals } = await renderFailedRun();
+  const { api, signals, run } = await renderFailedRun();
   await userEvent.click(
     await screen.findByRole('button', { name: 'Run again' }),
   );
   const dialog = within(await screen.findByRole('dialog'));
   await dialog.findByRole('button', { name: 'Run again' });
-  const [run] = (await api.listWorkloads({})).items;
-  if (!run) throw new Error('There is no run');
-  const shown = await api.getWorkload(run);
-  jest.spyOn(api, 'getWorkload').mockResolvedValue({ ...shown, attempt: 2 });
+  jest.spyOn(api, 'getWorkload').mockResolvedValue({ ...run, attempt: 2 });
   act(() => signals.send({ uid: run.uid }));
   expect(await dialog.findByText(/^Attempt 2 has started since/)).toBeVisible();
   expect(dialog.queryByRole('button', { name: 'Run again' })).toBeNull();
