@@ -80,7 +80,8 @@ function withoutCheckout(script) {
     .readdirSync(root, { withFileTypes: true })
     .filter(entry => entry.isDirectory() && entry.name !== '.tools')
     .map(({ name }) => `mount -t tmpfs none ${quote(inRoot(name))}\n`);
-  return `unshare --mount bash -eo pipefail -c ${quote(mounts.join('') + script)}`;
+  // npx asks before it runs a package that isn't installed.
+  return `npm_config_yes=true unshare --mount bash -eo pipefail -c ${quote(mounts.join('') + script)}`;
 }
 
 /** Packages are installed only after this file loads. */
@@ -116,7 +117,6 @@ async function onNewCluster({ folder, env, command, ...context }, work) {
       confirm: script =>
         step(script.split('\n')[0], () =>
           runInTerminal(withoutCheckout(script), {
-            earlier: { 'Ok to proceed?': 'y' },
             question: '(y/N)',
             answer: 'y',
             cwd: folder,
