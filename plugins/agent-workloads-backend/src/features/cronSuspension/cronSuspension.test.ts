@@ -160,7 +160,7 @@ it('names the commands for a missing role', async () => {
   jest
     .spyOn(store, 'setCronSuspension')
     .mockRejectedValue(new ForwardedError("It isn't allowed", cause));
-  expect((await set(true).expect(409)).text).toContain('kubectl apply -n demo');
+  expect((await set(true).expect(409)).text).toContain('--connect demo');
 });
 
 it('tells the dialog of a GitOps tool, and of a missed time that may start', async () => {

@@ -565,7 +565,7 @@ describe('Retry', () => {
     jest.spyOn(store, 'mayDeletePods').mockResolvedValue(false);
     expect(
       (await call('grace', 'get', `${path}/retry`)).body.refusal,
-    ).toContain('kubectl apply -n demo');
+    ).toContain('--connect demo --retry');
   });
 });
 
