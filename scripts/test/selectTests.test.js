@@ -42,7 +42,13 @@ for (const [file, suites] of [
   ],
   [
     `${FRONTEND}/src/gate/Gate.tsx`,
-    [FRONTEND, 'packages/app', 'e2e/browser', 'e2e/pages'],
+    [
+      'packages/installer',
+      FRONTEND,
+      'packages/app',
+      'e2e/browser',
+      'e2e/pages',
+    ],
   ],
   ['docs/reference/gates.md', ['packages/backend']],
   ['e2e/cluster/up.sh', []],
