@@ -233,7 +233,7 @@ async function test(options, temporary, signal) {
           folder,
         ),
       );
-    if (options.locked) {
+    if (options.locked)
       fs.writeFileSync(
         join(folder, 'yarn.lock'),
         execFileSync('git', ['show', `${RELEASE_ON_1_55}:yarn.lock`], {
@@ -241,11 +241,11 @@ async function test(options, temporary, signal) {
           maxBuffer: Infinity,
         }),
       );
-      // This drops the entries for the plugins' own ranges, which an existing app doesn't have.
-      await step('locking its packages', () =>
-        command(['yarn', 'install', '--mode=update-lockfile'], folder),
-      );
-    }
+    // An existing app has a lockfile without the plugins' own ranges, and Yarn has sorted its dependencies.
+    await step('locking its packages', async () => {
+      await command(['yarn', 'install', '--mode=update-lockfile'], folder);
+      await command(['git', 'commit', '--all', '--message=Install'], folder);
+    });
     if (!options.example) {
       const context = {
         tools,
