@@ -12,6 +12,10 @@ async function main(): Promise<void> {
   if (values.help) console.log(USAGE);
   else if (values.print !== undefined) {
     assertOnly(values, 'print', []);
+    // A reader such as `head` may stop early.
+    process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+      if (error.code !== 'EPIPE') throw error;
+    });
     process.stdout.write(readManifestText(values.print));
   } else if (folder === undefined || positionals.length > 1) {
     console.error(USAGE);

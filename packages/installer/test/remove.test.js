@@ -72,6 +72,7 @@ const toWindows = text => `\uFEFF${text.replaceAll('\n', '\r\n')}`;
 for (const [name, save] of Object.entries({
   'with four spaces': text => text,
   'from Windows': toWindows,
+  'with mixed line endings': text => text.replace('\n', '\r\n'),
 }))
   test(`leaves the cluster and an app ${name} as they were, apart from the keys and the database`, () => {
     const toJson = value => save(`${JSON.stringify(value, null, 4)}\n`);
@@ -158,6 +159,38 @@ test("keeps the teams' Workflows, their other finalizers, and the roles that the
     'workflow/team-a/done-1',
     'workflow/team-a/release-1',
   ]);
+});
+
+test.for(['ConfigMap', 'CronJob', 'Certificate'])(
+  'keeps the system namespace for a %s of its users',
+  kind => {
+    connect(CONNECT);
+    add('ConfigMap', SYSTEM, 'kube-root-ca.crt');
+    add('Lease', SYSTEM, 'agent-workloads-default');
+    add(kind, SYSTEM, 'theirs');
+    expect(connect('--remove')).toContain(
+      `Namespace ${SYSTEM}, for ${kind} ${SYSTEM}/theirs\n`,
+    );
+    expect(listIds()).toContain(`${kind.toLowerCase()}/${SYSTEM}/theirs`);
+  },
+);
+
+test('keeps the system namespace if it cannot tell what is in it', () => {
+  connect(CONNECT);
+  changeCluster(cluster => Object.assign(cluster, { hasBrokenApi: true }));
+  expect(connect('--remove')).toContain("can't list all of its content");
+  expect(listIds()).toContain(`namespace/${SYSTEM}`);
+});
+
+test("names another controller's finalizer that the removal will wait for", () => {
+  connect(CONNECT);
+  add('AgentWorkload', 'team-a', 'held', {
+    metadata: { finalizers: [OURS, 'example.com/theirs'] },
+  });
+  assertRefused(
+    '--remove',
+    /finalizer on AgentWorkload team-a\/held \(example\.com\/theirs\)/,
+  );
 });
 
 test.for([

@@ -9,6 +9,7 @@ import {
   type Variables,
   withVariables,
 } from './secrets';
+import { withLineEndings } from './withLineEndings';
 
 const BYTE_ORDER_MARK = '\uFEFF';
 
@@ -158,7 +159,7 @@ export class AppFolder {
   #write(file: string, text: string, mode?: number): void {
     const saved = this.#readRaw(file);
     const mark = saved.startsWith(BYTE_ORDER_MARK) ? BYTE_ORDER_MARK : '';
-    const lines = saved.includes('\r\n') ? text.replaceAll('\n', '\r\n') : text;
+    const lines = withLineEndings(text, saved.slice(mark.length));
     fs.writeFileSync(join(this.path, file), mark + lines, { mode });
   }
 }

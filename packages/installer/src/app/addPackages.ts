@@ -41,7 +41,7 @@ export function addPackages(
   for (const file of ['package.json', APP_PACKAGE, BACKEND_INDEX])
     if (!app.read(file))
       throw new Error(
-        `${app.path} is not the root of a Backstage: there is no ${file}.`,
+        `${app.path} is not the root of a Backstage: ${file} is missing or empty.`,
       );
   const { version, tarballs, sqliteVersion } = readContents();
   const backend = app.readJson(BACKEND_PACKAGE);

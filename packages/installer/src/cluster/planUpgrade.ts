@@ -30,6 +30,7 @@ interface Upgrade {
 }
 
 export const CONNECTED_ONLY = 'install/connected-only';
+const APPROVALS_NAMESPACE = 'agent-workloads-approvals';
 /** Optional files, by the ClusterRoleBinding that shows that they are installed. */
 const EXTRAS = {
   [`${ACCOUNT}-patterns`]: 'install/connected-patterns.yaml',
@@ -51,7 +52,10 @@ function readInstallation(kubectl: Kubectl): {
   const bindings = new Map(
     kubectl.list('clusterrolebindings').map(one => [one.metadata.name, one]),
   );
-  const hasApprovals = kubectl.get('namespace', 'agent-workloads-approvals');
+  // A removal leaves the namespace, so only the backend's access shows that it belongs to this installation.
+  const hasApprovals = bindings.has(`${ACCOUNT}-everywhere`)
+    ? kubectl.get('namespace', APPROVALS_NAMESPACE)
+    : kubectl.get('rolebinding', ACCOUNT, APPROVALS_NAMESPACE);
   let variant = hasApprovals ? 'install/approvals-only' : CONNECTED_ONLY;
   if (bindings.has(PROVISIONER))
     variant = hasApprovals ? 'install/approvals' : 'install';

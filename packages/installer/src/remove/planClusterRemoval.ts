@@ -1,9 +1,10 @@
-import { SYSTEM_NAMESPACE } from '../cluster/identity';
 import type { KubeObject, Kubectl } from '../cluster/Kubectl';
 import { readManifests } from '../cluster/manifests';
 import { formatObject } from '../cluster/planUpgrade';
 import { formatNames, quoteForShell } from '../text';
+import { LEASE_PREFIX, listSystemContent } from './listSystemContent';
 import {
+  FINALIZER,
   listHeld,
   listSchedules,
   listWorkloads,
@@ -19,7 +20,6 @@ const SOURCES = [
   'install/connected-patterns.yaml',
   'install/lease-reader.yaml',
 ];
-const LEASE_PREFIX = 'agent-workloads-';
 /** Several times as long as a leader waits between two renewals of its Lease. */
 const ALIVE_MS = 60_000;
 
@@ -48,12 +48,7 @@ function readObjects(kubectl: Kubectl): SortedObjects {
     bindings: ['clusterrolebindings', 'rolebindings'].flatMap(kind =>
       kubectl.list(kind),
     ),
-    systemContent: [
-      'secrets',
-      'deployments',
-      'pods',
-      'persistentvolumeclaims',
-    ].flatMap(kind => kubectl.list(kind, SYSTEM_NAMESPACE)),
+    systemContent: listSystemContent(kubectl),
   });
 }
 
@@ -82,9 +77,28 @@ function assertUnused(
     );
 }
 
-function describeRuns(kubectl: Kubectl): string[] {
-  const workloads = listWorkloads(kubectl);
-  const schedules = listSchedules(kubectl);
+/** The deletion of such an object waits for the other controller. */
+function describeFinalizers(objects: KubeObject[]): string[] {
+  const held = objects.flatMap(object => {
+    const theirs = (object.metadata.finalizers ?? []).filter(
+      name => name !== FINALIZER,
+    );
+    return theirs.length > 0
+      ? `${formatObject(object)} (${theirs.join(', ')})`
+      : [];
+  });
+  return held.length > 0
+    ? [
+        `\nAnother controller has a finalizer on ${formatNames(held)}. The installer waits two minutes for it. If that controller is gone, remove its finalizer with \`kubectl edit\`.`,
+      ]
+    : [];
+}
+
+function describeRuns(
+  kubectl: Kubectl,
+  workloads: KubeObject[],
+  schedules: KubeObject[],
+): string[] {
   const held = listHeld(kubectl);
   const waiting = workloads.flatMap(({ metadata, status }) => {
     const { gates = [], argoWorkflow = metadata } = Object(status);
@@ -96,7 +110,7 @@ function describeRuns(kubectl: Kubectl): string[] {
     schedules.length > 0 &&
       `  delete the schedules ${formatNames(schedules.map(formatRef))}, so they launch no more runs`,
     workloads.length > 0 &&
-      `  delete the workloads (${workloads.length}), without their Workflows`,
+      `  delete all workloads (${workloads.length}), but not their Workflows`,
     held.length > 0 &&
       `  remove our finalizer from the Workflows that have it (${held.length})`,
     waiting.length > 0 &&
@@ -112,14 +126,16 @@ export function planClusterRemoval(
   const objects = readObjects(kubectl);
   assertUnused(kubectl, instance, objects);
   const { revoked, shared, deleted, identities, managed, notes } = objects;
+  const workloads = listWorkloads(kubectl);
+  const schedules = listSchedules(kubectl);
+  const manifests = [...revoked, ...identities, ...deleted];
   const changes = [
-    ...[...revoked, ...identities, ...deleted].map(
-      one => `  delete ${formatObject(one)}`,
-    ),
+    ...manifests.map(one => `  delete ${formatObject(one)}`),
     ...shared.map(
       ({ binding }) => `  remove the backend from ${formatObject(binding)}`,
     ),
-    ...describeRuns(kubectl),
+    ...describeRuns(kubectl, workloads, schedules),
+    ...describeFinalizers([...manifests, ...workloads, ...schedules]),
   ];
   const environments = kubectl
     .list('namespaces')
@@ -143,7 +159,7 @@ export function planClusterRemoval(
       "Argo, all Workflows and the teams' namespaces",
       ...(environments.length > 0
         ? [
-            `the environments ${formatNames(environments)}, with their Secrets and data. Delete a namespace to remove one`,
+            `each environment, with its Secrets and data: ${formatNames(environments)}. Delete its namespace to remove one`,
           ]
         : []),
       ...notes,

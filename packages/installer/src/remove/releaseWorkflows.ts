@@ -2,7 +2,7 @@
 import type { KubeObject, Kubectl } from '../cluster/Kubectl';
 import { CRD } from '../cluster/planInstallation';
 
-const FINALIZER = 'agent-workloads.io/archive';
+export const FINALIZER = 'agent-workloads.io/archive';
 const SCHEDULES = 'agentworkloadschedules.agent-workloads.io';
 const WORKFLOWS = 'workflows.argoproj.io';
 const TYPES = {

@@ -11,8 +11,8 @@ export interface ClusterObjects {
   installed: KubeObject[];
   /** All RoleBindings and ClusterRoleBindings. */
   bindings: KubeObject[];
-  /** What could be lost with the namespace agent-workloads-system. */
-  systemContent: KubeObject[];
+  /** What could be lost with the namespace agent-workloads-system. Undefined if that is unknown. */
+  systemContent?: KubeObject[];
 }
 
 export interface SortedObjects {
@@ -71,29 +71,34 @@ export function sortObjects({
     others.length === 0 ? binding : [],
   );
   const staying = bindings.filter(binding => !gone.includes(binding));
+  const others = free.filter(object => !isBinding(object));
+  const going = new Set(
+    [
+      ...gone,
+      ...others.filter(one => !staying.some(binding => refersTo(binding, one))),
+    ].map(formatObject),
+  );
   // Kubernetes deletes an account's tokens with it.
-  const content = systemContent.filter(
-    ({ metadata }) =>
+  const content = systemContent?.filter(
+    object =>
+      !going.has(formatObject(object)) &&
       !ACCOUNTS.includes(
-        metadata.annotations?.['kubernetes.io/service-account.name'] ?? '',
+        object.metadata.annotations?.['kubernetes.io/service-account.name'] ??
+          '',
       ),
   );
 
   const findUse = (object: KubeObject): string | undefined => {
     const users =
       object.kind === 'Namespace'
-        ? [
-            ...content,
-            ...managed.filter(
-              ({ metadata }) => metadata.namespace === object.metadata.name,
-            ),
-          ]
+        ? content
         : staying.filter(binding => refersTo(binding, object));
+    if (!users)
+      return `${formatObject(object)}, because kubectl can't list all of its content. Delete it if it has nothing of yours`;
     return users.length > 0
       ? `${formatObject(object)}, for ${formatNames(users.map(formatObject))}`
       : undefined;
   };
-  const others = free.filter(object => !isBinding(object));
   return {
     revoked: gone.filter(binding => !isIdentity(binding)),
     shared: split.filter(one => one.others.length > 0),

@@ -80,15 +80,21 @@ if (command === 'config') {
       },
     ],
   });
+} else if (command === 'api-resources') {
+  const kinds = Object.keys(cluster.objects).map(id => `${id.split('/')[0]}s`);
+  console.log([...new Set(kinds)].join('\n'));
+  if (cluster.hasBrokenApi) process.exitCode = 1;
 } else if (command === 'kustomize') {
   const manifests = cluster.manifests[basename(kind)];
   console.log(manifests.map(one => JSON.stringify(one)).join('\n---\n'));
 } else if (command === 'get' && kind === '-f') {
   printList(readItems().flatMap(one => cluster.objects[idOfObject(one)] ?? []));
 } else if (command === 'get' && name.startsWith('--')) {
-  const prefix = idOf(kind.split('.')[0].slice(0, -1), flag('namespace'));
+  const prefixes = kind
+    .split(',')
+    .map(one => idOf(one.split('.')[0].slice(0, -1), flag('namespace')));
   const found = Object.entries(cluster.objects).flatMap(([id, object]) =>
-    id.startsWith(`${prefix}/`) ? object : [],
+    prefixes.some(prefix => id.startsWith(`${prefix}/`)) ? object : [],
   );
   if (flag('output') === 'json') printList(found);
   else
