@@ -345,6 +345,10 @@ test('an upgrade keeps edited labels and annotations', needsHistory, () => {
     edited[1].metadata.annotations[OWNER] = 'group:default/sre';
     objects[`namespace/${namespace.metadata.name}`] = edited[0];
     objects[`configmap/${settings.metadata.name}`] = edited[1];
+    objects[`rolebinding/${namespace.metadata.name}/${PORTAL}`] = {
+      kind: 'RoleBinding',
+      metadata: { name: PORTAL, namespace: namespace.metadata.name },
+    };
     settings.metadata.annotations.new = 'yes';
     manifests['approvals-only'] = [
       ...manifests['connected-only'].filter(
