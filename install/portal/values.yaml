@@ -10,7 +10,7 @@ backstage:
   image:
     registry: registry.example.com
     repository: agents/portal
-    tag: 0.8.0
+    tag: 0.9.0
     pullPolicy: IfNotPresent
   pdb: { create: true, maxUnavailable: 1 }
   extraAppConfig:
