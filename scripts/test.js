@@ -3,7 +3,7 @@
  * `npm test`: runs the types, the plugins' tests and one browser journey. The last line is `N passed, N failed`.
  *
  *   --all            run every stage
- *   --rest           run what `npm test` leaves out, with fewer variants of some tests, as CI does
+ *   --rest           run what `npm test` leaves out, apart from the exhaustive tests and some variants, as CI does
  *   --changed[=REF]  run the stages that the changed files affect
  *   --only STAGE     run only this stage; can be repeated
  */

@@ -58,7 +58,7 @@ for (const { name, program, args } of CLIENTS) {
 
     for (const signal of ['SIGHUP', 'SIGINT', 'SIGTERM'] as const)
       for (const method of ['POST', 'GET'])
-        test(`withdraws on ${signal} while a ${method} has no response`, async ({
+        test(`withdraws on ${signal} while a ${method} has no response${signal === 'SIGTERM' ? '' : ' @exhaustive'}`, async ({
           start,
           faultyProxy,
           approver,

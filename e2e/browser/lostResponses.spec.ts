@@ -29,7 +29,7 @@ async function confirm(parent: Page | Locator, name: string, label = name) {
   await button(page.getByRole('dialog'), label).click();
 }
 
-test('a page says what became of a write whose response was lost', async ({
+test('a page says what became of a write whose response was lost @exhaustive', async ({
   rita,
   adam,
   petra,

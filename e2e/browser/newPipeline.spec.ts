@@ -6,7 +6,7 @@ import { freshName } from './freshName';
 import { open, test } from './portal';
 import { choose, createFrom, openTemplate, pick, unfold } from './templates';
 
-test('a team adds a pipeline to its environment, and a platform engineer changes both', async ({
+test('a team adds a pipeline to its environment, and a platform engineer changes both @exhaustive', async ({
   petra,
   rita,
 }) => {

@@ -27,8 +27,6 @@ import {
 } from './updateAll/outsideChanges';
 import { Platform } from './updateAll/Platform';
 
-// Even with six environments, this would take a tenth of the hour that CI has.
-const HAS_FEWER_VARIANTS = Boolean(process.env.AGENT_WORKLOADS_FEWER_VARIANTS);
 const [TOTAL, FROM_RELEASE, EDITED] = [50, 10, 5];
 const TIMEOUT_MS = TOTAL * 60_000;
 const SLOW = { timeout: TOTAL * 40_000 };
@@ -107,9 +105,7 @@ const EDITS = [
   });
 const SKIPPED = [GIT, ...EDITS.map(({ namespace }) => namespace)].sort();
 
-const isSkipped = HAS_FEWER_VARIANTS || whyMissing(RELEASE);
-
-describe.skipIf(isSkipped)('Update all', () => {
+describe.skipIf(whyMissing(RELEASE))('Update all @exhaustive', () => {
   let platform: Platform;
   let browser: Browser;
   let people: People;

@@ -22,8 +22,8 @@ const SHARED = {
 };
 
 // It waits for GitHub's limit per minute.
-it.skipIf(process.env.AGENT_WORKLOADS_FEWER_VARIANTS)(
-  'gives twelve environments one pull request each, within the rate limits of both hosts',
+it(
+  'gives twelve environments one pull request each, within the rate limits of both hosts @exhaustive',
   { timeout: 900_000 },
   async ({ onTestFinished }) => {
     const github = await startGitHost('github', PORT_BASE + 98);

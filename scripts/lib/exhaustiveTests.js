@@ -1,5 +1,5 @@
 'use strict';
-/** The Jest tests that `npm test` leaves to the stage `exhaustive`. They have a tag in their title. */
+/** The slow tests that `npm test` and `--rest` leave to `--all`. They have a tag in their title. */
 
 const EXHAUSTIVE_TAG = '@exhaustive';
 

@@ -7,7 +7,7 @@ const { spawnSync } = require('node:child_process');
 const fs = require('node:fs');
 const { join } = require('node:path');
 const { run } = require('./commands');
-const { EXHAUSTIVE_TAG } = require('./exhaustiveTests');
+const { EXHAUSTIVE_TAG, getNamePattern } = require('./exhaustiveTests');
 const { ensureHostNode } = require('./hostNode');
 const ProgressReporter = require('./jestProgress');
 const { claimPlace, startProduct } = require('./product');
@@ -69,6 +69,9 @@ const vitest = (name, projects) => context =>
           '--reporter=json',
         ],
         `--outputFile.json=${report}`,
+        ...(context.isRest
+          ? [`--testNamePattern=${getNamePattern(false)}`]
+          : []),
         ...[...projects, ...context.leftOut.map(project => `!${project}`)].map(
           project => `--project=${project}`,
         ),
@@ -180,7 +183,7 @@ function browser(context) {
   const filters = [];
   if (leftOut.includes('journeys')) filters.push('--project=pages');
   if (leftOut.includes('pages')) filters.push('--project=journeys');
-  if (isRest) filters.push(`--grep-invert=${JOURNEY_TAG}`);
+  if (isRest) filters.push(`--grep-invert=${JOURNEY_TAG}|${EXHAUSTIVE_TAG}`);
   return runPlaywright('browser', filters, context);
 }
 

@@ -40,7 +40,10 @@ function chooseStages({ all, rest, changed, only }, known) {
   if (unknown.length > 0) throw new Error(`Unknown: ${unknown.join(', ')}`);
   if (all && rest) throw new Error('--all and --rest exclude each other');
   if (only.length > 0) return only;
-  if (rest) return known.filter(name => !QUICK_STAGES.includes(name));
+  if (rest)
+    return known.filter(
+      name => !QUICK_STAGES.includes(name) && name !== 'exhaustive',
+    );
   // The stage `browser` includes the journey.
   if (all || changed !== undefined)
     return known.filter(name => name !== 'journey');

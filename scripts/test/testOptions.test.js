@@ -7,9 +7,12 @@ const { readTestOptions } = require('../lib/testOptions');
 const known = Object.keys(STAGES).sort();
 const read = (...args) => readTestOptions(args, known);
 
-it('runs each stage exactly once in `npm test` and `--rest` together', () => {
+it('runs each stage but the exhaustive one exactly once in `npm test` and `--rest` together', () => {
   assert.deepEqual(read().stages, ['types', 'plugins', 'journey']);
-  assert.deepEqual([...read().stages, ...read('--rest').stages].sort(), known);
+  assert.deepEqual(
+    [...read().stages, ...read('--rest').stages, 'exhaustive'].sort(),
+    known,
+  );
   assert.deepEqual(PLAN.flat(2).sort(), known);
 });
 

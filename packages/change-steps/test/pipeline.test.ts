@@ -8,9 +8,6 @@ import { Gitea } from './support/Gitea';
 import { Scenario } from './support/Scenario';
 import { listen } from './support/stubProvider';
 
-/** Each test runs the whole pipeline several times, so CI leaves the rarer cases to `--all`. */
-const HAS_FEWER_VARIANTS = Boolean(process.env.AGENT_WORKLOADS_FEWER_VARIANTS);
-
 // All steps in the order of the pipeline, against a real Gitea.
 
 /** GNU's and BSD's sed agree on `-i` only if it has a suffix. */
@@ -181,8 +178,8 @@ it('reports before the gate what would fail after it', async () => {
   await expectFailure(/is archived/);
 });
 
-it.each(HAS_FEWER_VARIANTS ? ['merge'] : ['merge', 'rebase'])(
-  'still updates a branch after a clean %s',
+it.each(['merge', 'rebase'])(
+  'still updates a branch after a clean %s @exhaustive',
   async style => {
     const { propose, change, api, git, commit, show, pulls } =
       await createRepository(style);
@@ -214,104 +211,93 @@ it.each(HAS_FEWER_VARIANTS ? ['merge'] : ['merge', 'rebase'])(
   },
 );
 
-it.each(HAS_FEWER_VARIANTS ? ['amended'] : ['amended', 'rebased'])(
-  'keeps a commit that a person has %s to move a line',
-  async name => {
-    const { propose, change, git, commit, pulls, show } =
-      await createRepository(name);
-    await change(editWithSed('1a\\\nnew\n'));
-    const branch = (await pulls())[0]?.head.ref ?? '';
-    const ours = await show(1, '--no-patch', '--format=%H', 'FETCH_HEAD');
-    if (name === 'rebased') await commit('web/b.txt', 'later\n');
-    await git('push', '--force', 'origin', 'HEAD:refs/heads/draft');
-    await commit('api/a.txt', LINES.replace('5\n', '5\nnew\n'), 'draft');
-    await git('commit', '--amend', `--reuse-message=${ours}`);
-    await git('push', '--force', 'origin', `HEAD:refs/heads/${branch}`);
-    await expect(propose(editWithSed('1a\\\nnew\n'))).rejects.toThrow(
-      /Somebody else has committed/,
+it.each([
+  ['amended', ''],
+  ['rebased', ' @exhaustive'],
+])('keeps a commit that a person has %s to move a line%s', async name => {
+  const { propose, change, git, commit, pulls, show } =
+    await createRepository(name);
+  await change(editWithSed('1a\\\nnew\n'));
+  const branch = (await pulls())[0]?.head.ref ?? '';
+  const ours = await show(1, '--no-patch', '--format=%H', 'FETCH_HEAD');
+  if (name === 'rebased') await commit('web/b.txt', 'later\n');
+  await git('push', '--force', 'origin', 'HEAD:refs/heads/draft');
+  await commit('api/a.txt', LINES.replace('5\n', '5\nnew\n'), 'draft');
+  await git('commit', '--amend', `--reuse-message=${ours}`);
+  await git('push', '--force', 'origin', `HEAD:refs/heads/${branch}`);
+  await expect(propose(editWithSed('1a\\\nnew\n'))).rejects.toThrow(
+    /Somebody else has committed/,
+  );
+});
+
+it('replaces a commit with the same diff only to correct it, and otherwise says that it pushes nothing @exhaustive', async () => {
+  const { propose, change, show, pulls } = await createRepository('corrected');
+  const read = (format: string) =>
+    show(1, '--no-patch', `--format=${format}`, 'FETCH_HEAD');
+  await change('echo 1 > x');
+  const first = await read('%H');
+  expect(await change('echo 1 > x')).toBe(
+    'Pull request 1 already has this commit, so nothing was pushed',
+  );
+  expect(await read('%H')).toBe(first);
+  const again = (attempt: number, objective?: string) => ({
+    jobId: 'w-1',
+    attempt,
+    ...(objective && { objective }),
+  });
+  expect((await propose('echo 1 > x', again(2))).s.proposal).toEqual({
+    summary: expect.stringMatching(/pulls\/1 would not change/),
+    actions: [],
+  });
+  await change('echo 1 > x', again(3, 'Upgrade the shop\n\nBecause.'));
+  expect((await pulls())[0]?.body).toContain('Because.');
+  await change('echo 1 > x', again(4, 'fix: the title'));
+  expect(await read('%s')).toContain('fix: the title');
+  await change('echo 1 > x', again(5, 'fix: the title'), {
+    COMMIT_SIGN_OFF: 'true',
+  });
+  expect(await read('%B')).toContain('Signed-off-by');
+});
+
+it('shares a pull request between the components of a folder while they have the same diff @exhaustive', async () => {
+  const { propose, change, inBatch, pulls, show, commit } =
+    await createRepository('shared');
+  const [shop, worker] = [inBatch('shop'), inBatch('worker')];
+  const listApprovals = async () =>
+    (await pulls()).map(({ body }) => body.match(/(?<=`)w-\d/g));
+  const typos = [await propose('echo 42 > x', shop)];
+  await commit('web/b.txt', 'later\n');
+  typos.push(await propose('echo 42 > x', worker));
+  for (const { approve } of typos) await approve();
+  expect(await listApprovals()).toEqual([['w-1', 'w-2']]);
+
+  const first = await propose('echo 24 > x', worker);
+  const second = await propose('echo 24 > x', shop);
+  expect(first.action.title).toMatch(/#1, which another component shares/);
+  await first.approve();
+  expect(await listApprovals()).toEqual([['w-3']]);
+  expect(await second.approve()).toMatch(/nothing was pushed. It is shared/);
+  expect(await listApprovals()).toEqual([['w-3', 'w-4']]);
+
+  await change('echo 25 > x', worker);
+  expect(await change('echo 42 > x', shop)).toBe('Pull request 2 was opened');
+  expect(await show(1, 'FETCH_HEAD:api/x')).toBe('25');
+});
+
+it('keeps its pull request when the base branch is renamed or the folder changes, but not for another base branch @exhaustive', async () => {
+  const { change, inBatch, api, git, show } = await createRepository('renamed');
+  await change('echo 1 > x', inBatch('shop'));
+  await git('push', 'origin', 'trunk:release');
+  await api('PATCH', '/branches/trunk', { name: 'stable' });
+  for (const treePath of ['stable/api', 'stable/web'])
+    expect(await change('echo 2 > x', inBatch('shop', treePath))).toBe(
+      'Pull request 1 was updated',
     );
-  },
-);
-
-it.skipIf(HAS_FEWER_VARIANTS)(
-  'replaces a commit with the same diff only to correct it, and otherwise says that it pushes nothing',
-  async () => {
-    const { propose, change, show, pulls } =
-      await createRepository('corrected');
-    const read = (format: string) =>
-      show(1, '--no-patch', `--format=${format}`, 'FETCH_HEAD');
-    await change('echo 1 > x');
-    const first = await read('%H');
-    expect(await change('echo 1 > x')).toBe(
-      'Pull request 1 already has this commit, so nothing was pushed',
-    );
-    expect(await read('%H')).toBe(first);
-    const again = (attempt: number, objective?: string) => ({
-      jobId: 'w-1',
-      attempt,
-      ...(objective && { objective }),
-    });
-    expect((await propose('echo 1 > x', again(2))).s.proposal).toEqual({
-      summary: expect.stringMatching(/pulls\/1 would not change/),
-      actions: [],
-    });
-    await change('echo 1 > x', again(3, 'Upgrade the shop\n\nBecause.'));
-    expect((await pulls())[0]?.body).toContain('Because.');
-    await change('echo 1 > x', again(4, 'fix: the title'));
-    expect(await read('%s')).toContain('fix: the title');
-    await change('echo 1 > x', again(5, 'fix: the title'), {
-      COMMIT_SIGN_OFF: 'true',
-    });
-    expect(await read('%B')).toContain('Signed-off-by');
-  },
-);
-
-it.skipIf(HAS_FEWER_VARIANTS)(
-  'shares a pull request between the components of a folder while they have the same diff',
-  async () => {
-    const { propose, change, inBatch, pulls, show, commit } =
-      await createRepository('shared');
-    const [shop, worker] = [inBatch('shop'), inBatch('worker')];
-    const listApprovals = async () =>
-      (await pulls()).map(({ body }) => body.match(/(?<=`)w-\d/g));
-    const typos = [await propose('echo 42 > x', shop)];
-    await commit('web/b.txt', 'later\n');
-    typos.push(await propose('echo 42 > x', worker));
-    for (const { approve } of typos) await approve();
-    expect(await listApprovals()).toEqual([['w-1', 'w-2']]);
-
-    const first = await propose('echo 24 > x', worker);
-    const second = await propose('echo 24 > x', shop);
-    expect(first.action.title).toMatch(/#1, which another component shares/);
-    await first.approve();
-    expect(await listApprovals()).toEqual([['w-3']]);
-    expect(await second.approve()).toMatch(/nothing was pushed. It is shared/);
-    expect(await listApprovals()).toEqual([['w-3', 'w-4']]);
-
-    await change('echo 25 > x', worker);
-    expect(await change('echo 42 > x', shop)).toBe('Pull request 2 was opened');
-    expect(await show(1, 'FETCH_HEAD:api/x')).toBe('25');
-  },
-);
-
-it.skipIf(HAS_FEWER_VARIANTS)(
-  'keeps its pull request when the base branch is renamed or the folder changes, but not for another base branch',
-  async () => {
-    const { change, inBatch, api, git, show } =
-      await createRepository('renamed');
-    await change('echo 1 > x', inBatch('shop'));
-    await git('push', 'origin', 'trunk:release');
-    await api('PATCH', '/branches/trunk', { name: 'stable' });
-    for (const treePath of ['stable/api', 'stable/web'])
-      expect(await change('echo 2 > x', inBatch('shop', treePath))).toBe(
-        'Pull request 1 was updated',
-      );
-    expect(await show(1, 'FETCH_HEAD:web/x')).toBe('2');
-    expect(await change('echo 2 > x', inBatch('shop', 'release/web'))).toBe(
-      'Pull request 2 was opened',
-    );
-  },
-);
+  expect(await show(1, 'FETCH_HEAD:web/x')).toBe('2');
+  expect(await change('echo 2 > x', inBatch('shop', 'release/web'))).toBe(
+    'Pull request 2 was opened',
+  );
+});
 
 it('applies only the diff that the gate showed, and only in the folder', async () => {
   const { propose, pulls } = await createRepository('bound');

@@ -71,10 +71,10 @@ const toWindows = text => `\uFEFF${text.replaceAll('\n', '\r\n')}`;
 
 for (const [name, save] of Object.entries({
   'with four spaces': text => text,
-  'from Windows': toWindows,
-  'with mixed line endings': text => text.replace('\n', '\r\n'),
+  'from Windows @exhaustive': toWindows,
+  'with mixed line endings @exhaustive': text => text.replace('\n', '\r\n'),
 }))
-  test(`leaves the cluster and an app ${name} as they were, apart from the keys and the database`, () => {
+  test(`leaves only the keys and the database in the cluster and an app ${name}`, () => {
     const toJson = value => save(`${JSON.stringify(value, null, 4)}\n`);
     const dependencies = {
       '@backstage/backend-defaults': '^0.18.0',
@@ -194,12 +194,12 @@ test("names another controller's finalizer that the removal will wait for", () =
 });
 
 test.for([
-  'RoleBinding',
-  'AgentWorkload',
-  'Workflow',
-  'ClusterRole',
-  'ClusterRoleBinding',
-])('finishes after it was forbidden to change a %s', forbidden => {
+  ['Workflow', ''],
+  ['RoleBinding', ' @exhaustive'],
+  ['AgentWorkload', ' @exhaustive'],
+  ['ClusterRole', ' @exhaustive'],
+  ['ClusterRoleBinding', ' @exhaustive'],
+])('finishes after it was forbidden to change a %s%s', forbidden => {
   const ids = listIds();
   connect(`${CONNECT} --approvers leads --service-account backstage/portal`);
   addRun('release', [{ state: 'Waiting' }]);

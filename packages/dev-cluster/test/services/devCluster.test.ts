@@ -107,7 +107,7 @@ describe('startDevCluster', () => {
       }/configmaps/agent-workloads-environment`,
     );
 
-  it('adds the sample repositories once Git is installed, and keeps their branches', async () => {
+  it('adds the sample repositories once Git is installed, and keeps their branches @exhaustive', async () => {
     vi.stubEnv('PATH', dataDir);
     await start().finally(() => vi.unstubAllEnvs());
     expect((await changeEnvironment()).status).toBe(404);
@@ -297,7 +297,7 @@ describe('the program', () => {
   });
 
   it.skipIf(process.platform !== 'linux')(
-    'works in the way of other systems, also without a browser',
+    'works in the way of other systems, also without a browser @exhaustive',
     async () => {
       symlinkSync('/bin/ps', join(dataDir, 'ps'));
       const env = {
@@ -373,7 +373,7 @@ describe('the program', () => {
     expect(keys).toEqual([`Bearer ${apiKey}`]);
   });
 
-  it('stops in order when a signal comes in the middle of starting', async () => {
+  it('stops in order when a signal comes in the middle of starting @exhaustive', async () => {
     const main = runMain();
     await until('it starts', () => main.err().includes('services:'));
     main.process.kill('SIGTERM');
