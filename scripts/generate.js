@@ -1,6 +1,6 @@
 'use strict';
 /**
- * Generates the TypeScript types of the CRDs and openapi.yaml, the reference pages of the CRDs and the config, the
+ * Generates the TypeScript types of the CRDs and openapi.yaml, the reference page of the config, the
  * schemas of the agent contract's files, the policy manifest for an environment's OPA, the examples in the policy
  * editor, the known config keys, and the backend's RBAC permissions.
  * With `--check` it writes nothing, and fails if the committed files differ.
@@ -14,8 +14,8 @@ const {
 } = require('@backstage/config-loader');
 const { parse, parseAllDocuments } = require('yaml');
 const {
+  checkDescriptions,
   renderConfigPage,
-  renderResourcePage,
 } = require('./lib/referencePages');
 const { inRoot } = require('./lib/settings');
 
@@ -225,20 +225,13 @@ async function loadConfigSchemas() {
 
 /** The reference pages, by path. Throws if a field has no description. */
 function referencePages(configSchemas) {
-  const pages = {
+  for (const [, name] of CRDS)
+    checkDescriptions(parse(read(COMMON, 'crds', name)));
+  return {
     'docs/reference/configuration.md': renderConfigPage(
       mergeConfigSchemas(configSchemas),
     ),
   };
-  for (const [kind, name] of CRDS) {
-    const file = `${COMMON}/crds/${name}`;
-    const page = kind.replace(/\B[A-Z]/g, '-$&').toLowerCase();
-    pages[`docs/reference/${page}.md`] = renderResourcePage(
-      parse(read(file)),
-      file,
-    );
-  }
-  return pages;
 }
 
 /** The keys under `agentWorkloads` as nested objects. An empty object stands for any value. */

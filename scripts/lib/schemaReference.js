@@ -90,23 +90,4 @@ function renderField(
   return [...parts, ...fields].join('\n\n');
 }
 
-/**
- * Returns the schema with only the fields at `paths`, such as `gates.name`. A path that ends at an object keeps the
- * object without its subfields.
- */
-function pickFields(schema, paths) {
-  if (schema.items)
-    return { ...schema, items: pickFields(schema.items, paths) };
-  const properties = {};
-  for (const name of new Set(paths.map(path => path.split('.')[0]))) {
-    const field = schema.properties?.[name];
-    if (!field) throw new Error(`The schema has no field ${name}`);
-    const below = paths
-      .filter(path => path.startsWith(`${name}.`))
-      .map(path => path.slice(name.length + 1));
-    properties[name] = pickFields(field, below);
-  }
-  return { ...schema, properties };
-}
-
-module.exports = { getDescription, pickFields, renderSections };
+module.exports = { renderSections };

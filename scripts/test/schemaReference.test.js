@@ -1,7 +1,7 @@
 'use strict';
 const assert = require('node:assert/strict');
 const { it } = require('node:test');
-const { pickFields, renderSections } = require('../lib/schemaReference');
+const { renderSections } = require('../lib/schemaReference');
 
 const buildSchema = token => ({
   description: 'The settings.',
@@ -48,18 +48,4 @@ it('refuses a nested field without a description', () => {
     () => renderSections(buildSchema({ type: 'string' }), 'spec'),
     /spec\.apiServers\[\]\.token has no description/,
   );
-});
-
-it('renders only the picked fields, and refuses an unknown one', () => {
-  const text = { type: 'string', description: 'A text.' };
-  const items = { properties: { name: text, mac: text } };
-  const gates = { description: 'The gates.', items };
-  const status = { ...text, properties: { gates, nodes: text } };
-  const page = renderSections(pickFields(status, ['gates.name']), 'status');
-  assert.deepEqual(page.match(/(?<=# `).*(?=`)/g), [
-    'status',
-    'status.gates[]',
-    'status.gates[].name',
-  ]);
-  assert.throws(() => pickFields(status, ['phase']), /no field phase/);
 });
