@@ -91,7 +91,7 @@ export interface AttemptStart {
  * scope of the record, so a copy is invalid at another gate or workload.
  *
  * A record without a valid seal is ignored. Code behind this boundary never sees it, and does not verify again. Read
- * `contents.ts` first: it defines what a seal covers. `docs/decisions/README.md#decisions-are-sealed` lists all records.
+ * `contents.ts` first: it defines what a seal covers. `ARCHITECTURE.md#decisions-are-sealed` explains the design.
  */
 export class WorkloadSeals {
   readonly #sealer: Sealer;
