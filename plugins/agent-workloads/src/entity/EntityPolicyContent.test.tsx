@@ -548,7 +548,7 @@ describe('a policy from before the upgrade', () => {
   const WHY = /written before OPA became the policy engine/;
   const CONFIRM = { name: 'Confirm this policy' };
 
-  it('says why it is held, and lets its owner confirm it', async () => {
+  it('says why it is held, and lets an administrator confirm it', async () => {
     await open({
       policy: {
         ...SAVED,

@@ -9,7 +9,7 @@ import { useText } from '../shared/hooks/useText';
 import { useConfirmPolicy } from './usePolicy';
 import { RefText } from '../shared/components/RefText';
 
-/** Says why a policy from before OPA auto-approves nothing, and lets its owner confirm it. */
+/** Says why a policy from before OPA auto-approves nothing, and lets an administrator confirm it. */
 export const UpgradeReview = (props: {
   pipeline: PipelineRef;
   policy: PipelinePolicy;

@@ -19,7 +19,7 @@ export const policyMessages = {
     readOnly: 'Only the platform’s policy applies.',
   },
   upgrade: {
-    title: 'This policy auto-approves nothing until its owner checks it',
+    title: 'This policy auto-approves nothing until an administrator checks it',
     why: 'It was written before OPA became the policy engine, and OPA may allow what it used to deny. For example, a rule with “not” may no longer apply if a value is missing.',
     correct:
       'Correct the policy below, and save it. If it comes from Git, correct it there, and then confirm it here.',

@@ -94,7 +94,7 @@ describe.each([
         {
           code: 'policy-unconfirmed',
           message:
-            "The policy deploy.rego predates the OPA engine, so a denial may be missing. Its owner can confirm it on the pipeline's Policy tab.",
+            "The policy deploy.rego predates the OPA engine, so a denial may be missing. An administrator can confirm it on the pipeline's Policy tab.",
         },
       ],
     });

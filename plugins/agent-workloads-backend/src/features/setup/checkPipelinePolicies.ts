@@ -56,7 +56,7 @@ export async function checkPipelinePolicies(
           what: `The policy of ${pipeline} in ${namespace} can auto-approve`,
           healthy: false,
           reason:
-            "It predates the OPA engine, which may allow what it used to deny. Its owner must check it on the pipeline's Policy tab, then save or confirm it",
+            "It predates the OPA engine, which may allow what it used to deny. An administrator must check it on the pipeline's Policy tab, then save or confirm it",
         })),
       ];
     } catch (error) {

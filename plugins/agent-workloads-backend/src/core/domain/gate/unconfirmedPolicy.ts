@@ -5,7 +5,7 @@ import { truncate } from '../text';
 export const UNCONFIRMED_POLICY_CODE = 'policy-unconfirmed';
 
 const ADVICE = {
-  pipeline: "Its owner can confirm it on the pipeline's Policy tab.",
+  pipeline: "An administrator can confirm it on the pipeline's Policy tab.",
   platform: 'The Setup page tells administrators how to confirm it.',
 };
 
