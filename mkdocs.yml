@@ -69,4 +69,3 @@ nav:
       - reference/release-notes.md
       - reference/performance.md
       - reference/what-was-tested.md
-      - decisions/README.md
