@@ -30,7 +30,10 @@ test('a template waits for a decision, and goes on with the answer of the approv
   const name = freshName('orders');
   await openTemplate(rita, 'approval-question');
   await rita.getByRole('textbox', { name: /^Name/ }).fill(name);
-  await createFrom(rita, /This task waits for 1 approval from Platform/);
+  await createFrom(
+    rita,
+    /This task waits. The request still needs 1 approval from Platform/,
+  );
   await expect(rita.getByText(/Error/)).toHaveCount(0);
   const task = new URL(rita.url()).pathname;
   const gate = rita.getByRole('link', { name: 'Open the gate' });
@@ -70,7 +73,10 @@ for (const [decision, says] of [
     await rita.getByRole('textbox', { name: /^Name/ }).fill(freshName('db'));
     if (decision === 'none')
       await choose(rita, /Time to decide/, /^30 seconds/);
-    await createFrom(rita, /This task waits for 1 approval from Platform/);
+    await createFrom(
+      rita,
+      /This task waits. The request still needs 1 approval from Platform/,
+    );
 
     const path = await rita
       .getByRole('link', { name: 'Open the gate' })

@@ -61,7 +61,7 @@ const portal = createBackendPlugin({
             res.json({
               workload: { cluster: 'a', namespace: 'b', name: 'c', uid: 'd' },
               state: world.state,
-              message: '1 approval',
+              message: 'The request still needs 1 approval',
               by: [],
               actions: ACTIONS,
               answers: {},

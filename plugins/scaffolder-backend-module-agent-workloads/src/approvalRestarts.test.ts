@@ -91,7 +91,7 @@ const portal = createBackendPlugin({
           await act('read', name);
           res.json({
             state: world.approved ? 'Approved' : 'Waiting',
-            message: '1 approval',
+            message: 'The request still needs 1 approval',
             by: ['user:default/petra'],
             actions: ACTIONS,
             answers: {},

@@ -24,7 +24,7 @@ const [action] = approval.input.actions;
 /** The portal's answer. Only `state` changes. */
 const answer = {
   state: 'Waiting',
-  message: '1 approval',
+  message: 'The request still needs 1 approval',
   by: ['user:default/petra'],
   proposal: {
     confidence: 1,
@@ -92,7 +92,9 @@ it('continues the same task after the approval, with what is approved', async ()
     values: { name: 'orders', gigabytes: 100 },
   });
   const { error } = await endOf(id);
-  expect(error.message).toContain('This task waits for 1 approval');
+  expect(error.message).toContain(
+    'This task waits. The request still needs 1 approval',
+  );
 
   answer.state = 'Approved';
   await scaffolder.call(`/tasks/${id}/retry`, {});

@@ -145,7 +145,8 @@ export const fieldMessages = {
     confirmUndo: 'I have reviewed every change in the list.',
     taken: 'This name is taken. Choose another title or name.',
     notNew: 'This name may be taken. Check it, and try again.',
-    unread: 'Wait for the list of changes to load, or retry if it failed.',
+    unread:
+      'Wait for the list of changes to load, and then continue again. If it fails to load, retry it.',
     unconfirmed: 'Confirm that you understand the changes, or revert them.',
   },
   withoutApplying: 'You can still get the manifests, or open a pull request.',

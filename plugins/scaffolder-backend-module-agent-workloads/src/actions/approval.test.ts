@@ -71,7 +71,8 @@ type Context = Parameters<ReturnType<typeof anAction>['handler']>[0];
 
 const WAITING = {
   state: 'Waiting',
-  message: '1 approval of group:default/platform, user:default/left',
+  message:
+    'The request still needs 1 approval of group:default/platform, user:default/left',
 };
 const APPROVED = { state: 'Approved', by: ['user:default/adam'] };
 
@@ -179,7 +180,7 @@ it('ends while the task waits for approval, and gives what they approved after R
   const found = aPortal();
   const first = await run();
   expect(first.error?.message).toBe(
-    `This task waits for 1 approval of Platform Team, left. ${LINK}. After the decision, ${RETRY}`,
+    `This task waits. The request still needs 1 approval of Platform Team, left. ${LINK}. After the decision, ${RETRY}`,
   );
   const early = await run({ checkpoints: first.checkpoints });
   expect(early.error?.message).toBe(first.error?.message);

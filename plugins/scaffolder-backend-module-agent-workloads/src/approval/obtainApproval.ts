@@ -77,7 +77,7 @@ export async function obtainApproval(
   const statusMessage = await humanizeMessage(
     options,
     ctx,
-    approval?.message ?? 'a decision',
+    approval?.message ?? 'The request still needs a decision',
   );
   if (approval?.isHeld && approval.state !== 'Waiting')
     throw new UndecidedError(
@@ -85,12 +85,9 @@ export async function obtainApproval(
         statusMessage,
       )}. ${link}. Once that is resolved, ${formatRetryLink(ctx)}`,
     );
-  // The message is either what is missing ("1 approval from …"), or a sentence about a problem or a denial.
-  const waits =
-    PHRASES.taskWaits + (/^[A-Z]/.test(statusMessage) ? '.' : ' for');
   if (!approval || approval.state === 'Waiting')
     throw new UndecidedError(
-      `${waits} ${toClause(
+      `${PHRASES.taskWaits}. ${toClause(
         statusMessage,
       )}. ${link}. After the decision, ${formatRetryLink(ctx)}`,
     );

@@ -331,7 +331,11 @@ function getStatusFromGate(
     return needsPeople
       ? {
           state,
-          message: problem ?? denial ?? gate.nobodyLeft ?? missing.join('; '),
+          message:
+            problem ??
+            denial ??
+            gate.nobodyLeft ??
+            `The request still needs ${missing.join(' and ')}`,
         }
       : { state: 'Pending', message: 'The request is being evaluated' };
   }

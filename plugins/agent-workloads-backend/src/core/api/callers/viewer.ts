@@ -92,7 +92,7 @@ export function limitToToken(
     : permissions;
 }
 
-function findGateDenial(
+export function findGateDenial(
   gate: WorkloadGate,
   now: Date,
 ): ViewerDenial | undefined {

@@ -8,6 +8,7 @@ import type { DecisionRequest } from '@agent-workloads/backstage-plugin-agent-wo
 import { listRequiredMemberships } from '../../domain/gate/requirements';
 import { assertMembershipKnown } from '../callers/CallerResolver';
 import {
+  findGateDenial,
   getViewerPermissions,
   mayWithdraw,
   RUN_STOPPING_DENIAL,
@@ -46,14 +47,30 @@ export async function checkAssignee(
   }
 }
 
+function assertCanWithdraw({
+  workload,
+  gate,
+  viewer,
+  now,
+}: PendingDecision): void {
+  if (workload.stopping) throw new ConflictError(RUN_STOPPING_DENIAL.reason);
+  if (mayWithdraw(gate, viewer, now)) return;
+  if (gate.state === 'Approved' || gate.state === 'Answered')
+    throw new ConflictError(
+      'This gate has closed, so its approvals can no longer be withdrawn. Ask the requester or an administrator to stop the run, or to revoke the request',
+    );
+  throw new ConflictError(
+    findGateDenial(gate, now)?.reason ?? 'You have no approval to withdraw',
+  );
+}
+
 export function assertCanDecide(
-  { workload, gate, viewer, now }: PendingDecision,
+  pending: PendingDecision,
   { decision }: DecisionRequest,
 ): void {
+  const { workload, gate, viewer, now } = pending;
   if (decision === 'withdraw') {
-    if (workload.stopping || !mayWithdraw(gate, viewer, now)) {
-      throw new ConflictError('You have no approval to withdraw');
-    }
+    assertCanWithdraw(pending);
     return;
   }
   const permissions = workload.stopping

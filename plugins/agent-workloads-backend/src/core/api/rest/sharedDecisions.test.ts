@@ -87,6 +87,14 @@ it('lets people withdraw their approval, and approve again', async () => {
   expect((await seenBy('grace')).given).toEqual(['user:default/grace']);
 });
 
+it('says whom to ask if the gate has closed before a withdrawal', async () => {
+  const gates = [{ ...GATE, state: 'Approved' as const }];
+  api.store.put(aWorkload({ status: { phase: 'Running', attempt: 1, gates } }));
+  const { status, body } = await decide('grace', { decision: 'withdraw' });
+  expect(status).toBe(409);
+  expect(body.error.message).toContain('Ask the requester or an administrator');
+});
+
 it('keeps the order of decisions if the clock of a replica is behind', async () => {
   await decide('grace', { decision: 'approve' });
   await api.clock.advance(-60_000);
