@@ -1,5 +1,6 @@
 # A minimal environment (a namespace that Backstage runs workloads in) for approval requests. It allows no pods, so its
-# pipelines can only consist of a gate: an Argo suspend step that waits for a decision.
+# pipelines can only consist of a gate: an Argo suspend step that waits for a decision. It names no owner, so it
+# belongs to the administrators.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -15,7 +16,6 @@ metadata:
   name: agent-workloads-environment
   annotations:
     agent-workloads.io/title: Approvals
-    agent-workloads.io/owner: group:default/platform
 ---
 # Forbids all pods, because this namespace has no NetworkPolicies to restrict them. Approval requests need no pods.
 apiVersion: v1
