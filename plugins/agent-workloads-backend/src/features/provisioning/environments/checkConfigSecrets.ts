@@ -49,7 +49,10 @@ export function checkConfigSecrets(
     if (!values)
       return {
         ...line,
-        reason: `It comes from ${path}, which doesn't exist or isn't allowed in this namespace. Correct the config, or select "Change this environment" and choose another source`,
+        reason: `It comes from ${path}, which doesn't exist or isn't allowed in this namespace. Correct the config, or select "Change this environment" and choose another source. If you have given the Secret its own values, remove its annotation instead`,
+        cure: [
+          `kubectl -n ${namespace} annotate secret ${name} ${ANNOTATIONS.secretSource}-`,
+        ],
       };
     const stored = new Map(Object.entries(data ?? {}));
     const keys = Object.entries(values).flatMap(([key, value]) =>
