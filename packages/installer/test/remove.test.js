@@ -199,7 +199,7 @@ test.for([
   ['AgentWorkload', ' @exhaustive'],
   ['ClusterRole', ' @exhaustive'],
   ['ClusterRoleBinding', ' @exhaustive'],
-])('finishes after it was forbidden to change a %s%s', forbidden => {
+])('finishes after it was forbidden to change a %s%s', ([forbidden]) => {
   const ids = listIds();
   connect(`${CONNECT} --approvers leads --service-account backstage/portal`);
   addRun('release', [{ state: 'Waiting' }]);
