@@ -8,6 +8,7 @@ metadata:
   annotations:
     agent-workloads.io/title: Requests for approval
     agent-workloads.io/description: Handles approval requests from scripts, agents and software templates. You don't launch it yourself.
+    agent-workloads.io/owner: '' # Without a group here, it belongs to the environment's owner.
     agent-workloads.io/launched-by: programs
     agent-workloads.io/ends-at-gate: 'true'
     agent-workloads.io/user-parameters: portal_request,portal_task,request_01,request_02,request_03,request_04,request_05,request_06,request_07,request_08,request_09,request_10,request_11,request_12

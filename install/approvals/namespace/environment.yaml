@@ -1,6 +1,5 @@
 # A minimal environment (a namespace that Backstage runs workloads in) for approval requests. It allows no pods, so its
-# pipelines can only consist of a gate: an Argo suspend step that waits for a decision. It names no owner, so it
-# belongs to the administrators.
+# pipelines can only consist of a gate: an Argo suspend step that waits for a decision.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -16,6 +15,7 @@ metadata:
   name: agent-workloads-environment
   annotations:
     agent-workloads.io/title: Approvals
+    agent-workloads.io/owner: '' # Without a group here, it belongs to the administrators.
 ---
 # Forbids all pods, because this namespace has no NetworkPolicies to restrict them. Approval requests need no pods.
 apiVersion: v1
