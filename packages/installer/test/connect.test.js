@@ -330,43 +330,71 @@ test(
   },
 );
 
-test('an upgrade keeps edited labels and annotations', needsHistory, () => {
+const OWNER = 'agent-workloads.io/owner';
+
+/** Adds the approvals namespace to an installed release. `change` edits copies of its objects. */
+function installApprovals(change) {
   installRelease();
-  const [namespace, settings] = parseObjects(
+  const shipped = parseObjects(
     fs.readFileSync(
       inRoot('install/approvals/namespace/environment.yaml'),
       'utf8',
     ),
-  );
-  const OWNER = 'agent-workloads.io/owner';
+  ).slice(0, 2);
+  const live = structuredClone(shipped);
+  change(live, shipped);
+  const [namespace, settings] = live.map(({ metadata }) => metadata.name);
   changeCluster(({ manifests, objects }) => {
-    const edited = structuredClone([namespace, settings]);
-    delete edited[0].metadata.labels['agent-workloads.io/environment'];
-    edited[1].metadata.annotations[OWNER] = 'group:default/sre';
-    objects[`namespace/${namespace.metadata.name}`] = edited[0];
-    objects[`configmap/${settings.metadata.name}`] = edited[1];
-    objects[`rolebinding/${namespace.metadata.name}/${PORTAL}`] = {
+    objects[`namespace/${namespace}`] = live[0];
+    objects[`configmap/${settings}`] = live[1];
+    objects[`rolebinding/${namespace}/${PORTAL}`] = {
       kind: 'RoleBinding',
-      metadata: { name: PORTAL, namespace: namespace.metadata.name },
+      metadata: { name: PORTAL, namespace },
     };
-    settings.metadata.annotations.new = 'yes';
     manifests['approvals-only'] = [
       ...manifests['connected-only'].filter(
         ({ metadata }) => !metadata.name.includes('argo-'),
       ),
-      namespace,
-      settings,
+      ...shipped,
     ];
+  });
+}
+
+test('an upgrade keeps edited labels and annotations', needsHistory, () => {
+  installApprovals(([namespace, settings], [, shipped]) => {
+    delete namespace.metadata.labels['agent-workloads.io/environment'];
+    settings.metadata.annotations[OWNER] = 'group:default/sre';
+    shipped.metadata.annotations.new = 'yes';
   });
   assert.match(connect(''), /edit of \S+owner of ConfigMap/);
   const { objects, applied } = readCluster();
   const { annotations } =
-    objects[`configmap/${settings.metadata.name}`].metadata;
+    objects['configmap/agent-workloads-environment'].metadata;
   assert.equal(annotations[OWNER], 'group:default/sre');
   assert.equal(annotations.new, 'yes');
-  assert.ok(!applied.includes(`namespace/${namespace.metadata.name}`));
+  assert.ok(!applied.includes('namespace/agent-workloads-approvals'));
   assert.match(connect(''), /changed nothing/);
 });
+
+for (const [source, owner, result] of [
+  ['a release', 'group:default/platform', /update ClusterRole/],
+  ['an overlay', 'group:default/sre', /has \S+owner from an overlay/],
+])
+  test(
+    `recognizes an annotation from ${source} that is no longer shipped`,
+    needsHistory,
+    () => {
+      installApprovals(([, { metadata }], [, shipped]) => {
+        delete shipped.metadata.annotations[OWNER];
+        metadata.annotations[OWNER] = owner;
+        const fields = { 'f:annotations': { [`f:${OWNER}`]: {} } };
+        metadata.managedFields = [
+          { manager: 'kubectl', fieldsV1: { 'f:metadata': fields } },
+        ];
+      });
+      assert.match(connect(''), result);
+    },
+  );
 
 test('warns before an older installer downgrades the packages', () => {
   assert.doesNotMatch(connect(CONNECT), /downgrades/);
@@ -385,6 +413,7 @@ for (const [name, change, reason] of [
   [
     'an overlay added a label',
     ({ metadata }) => {
+      metadata.labels = { ...metadata.labels, team: 'platform' };
       metadata.managedFields = [
         {
           manager: 'kubectl',

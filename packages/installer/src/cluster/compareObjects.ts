@@ -54,6 +54,12 @@ export const hasContent = (live: KubeObject, shipped: KubeObject): boolean =>
       : isSameValue(live[key], shipped[key]),
   );
 
+export const hasSameMark = (
+  live: KubeObject,
+  version: KubeObject,
+  key: string,
+): boolean => listMarks(live)[key] === listMarks(version)[key];
+
 export const hasMarks = (live: KubeObject, shipped: KubeObject): boolean =>
   Object.entries(listMarks(shipped)).every(
     ([key, value]) => listMarks(live)[key] === value,
@@ -66,10 +72,9 @@ export const listEditedMarks = (
   versions: KubeObject[],
 ): string[] =>
   Object.keys(listMarks(shipped)).filter(key => {
-    const value = listMarks(live)[key];
     // Without a history, a missing one counts as new.
-    if (value === undefined && versions.length === 0) return false;
-    return ![shipped, ...versions].some(one => listMarks(one)[key] === value);
+    if (!(key in listMarks(live)) && versions.length === 0) return false;
+    return ![shipped, ...versions].some(one => hasSameMark(live, one, key));
   });
 
 export function withLiveMarks(
@@ -88,9 +93,9 @@ export function withLiveMarks(
 }
 
 /** The labels and annotations that came with `kubectl apply`, which the next one would remove. */
-export const listOverlayMarks = (
+export const listDroppedMarks = (
   live: KubeObject,
-  shipped: KubeObject[],
+  shipped: KubeObject,
 ): string[] =>
   (live.metadata.managedFields ?? [])
     .filter(({ manager }) => /^kubectl(-client-side-apply)?$/.test(manager))
@@ -108,7 +113,7 @@ export const listOverlayMarks = (
           VERSION_LABEL,
           LAST_APPLIED,
           'kubernetes.io/metadata.name',
-        ].includes(key) && !shipped.some(one => key in listMarks(one)),
+        ].includes(key) && !(key in listMarks(shipped)),
     );
 
 /** The tool other than kubectl and the backend that manages the object, or the label that it left. */

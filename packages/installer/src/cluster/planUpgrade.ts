@@ -5,8 +5,9 @@ import {
   findManager,
   hasContent,
   hasMarks,
+  hasSameMark,
+  listDroppedMarks,
   listEditedMarks,
-  listOverlayMarks,
   withLiveMarks,
 } from './compareObjects';
 import {
@@ -105,16 +106,22 @@ function compareInstallation(
       if (isVersion(found, object)) return object;
     return undefined;
   };
+  const listSameVersions = (found: KubeObject): KubeObject[] =>
+    [...history.listVersions(found)]
+      .map(({ object }) => object)
+      .filter(object => isVersion(found, object));
   const listEdits = (found: KubeObject, current: KubeObject): string[] =>
     hasMarks(found, current)
       ? []
-      : listEditedMarks(
-          found,
-          current,
-          [...history.listVersions(current)]
-            .map(({ object }) => object)
-            .filter(object => isVersion(found, object)),
-        );
+      : listEditedMarks(found, current, listSameVersions(found));
+  // A label or annotation that an earlier release shipped with this value is ours to remove.
+  const findOverlayMark = (
+    found: KubeObject,
+    current: KubeObject,
+  ): string | undefined =>
+    listDroppedMarks(found, current).find(
+      key => !listSameVersions(found).some(one => hasSameMark(found, one, key)),
+    );
 
   for (const object of shipped) {
     const name = formatObject(object);
@@ -127,7 +134,7 @@ function compareInstallation(
     }
     const version = findVersion(found, object);
     const manager = findManager(found);
-    const [mark] = listOverlayMarks(found, [object, version ?? object]);
+    const mark = findOverlayMark(found, object);
     const edits = listEdits(found, object);
     result.kept.push(...edits.map(key => `${key} of ${name}`));
     const merged = withLiveMarks(wanted, found, edits);
