@@ -165,8 +165,13 @@ afterAll(async () => {
 });
 
 it("provisions with the guide's token, which doesn't expire", async () => {
-  await shell(`kubectl kustomize '${ROOT}/install' > install.yaml`);
-  await shell(findBlock('how-to/clusters.md', 'sh', 'PROVISIONER_TOKEN'));
+  // This is how the installer renders a folder. Its own tests cover `--print`.
+  await shell(
+    findBlock(GUIDE, 'sh', 'PROVISIONER_TOKEN').replace(
+      /npx \S+ --print install/,
+      `kubectl kustomize '${ROOT}/install'`,
+    ),
+  );
   const token = await shell(
     '. ./.env; printf %s "$AGENT_WORKLOADS_PROVISIONER_TOKEN"',
   );
