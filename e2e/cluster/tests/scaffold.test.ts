@@ -56,7 +56,7 @@ describe('creating an environment', () => {
     );
     expect(task.status).toBe('failed');
     expect(task.log.join('\n')).toMatch(
-      /NotAllowedError: .*Only group:default\/platform can/,
+      /NotAllowedError: Only Platform can create or change an environment/,
     );
     expect(await getNamespaceHttpStatus(namespace)).toBe(404);
   }, 120_000);
